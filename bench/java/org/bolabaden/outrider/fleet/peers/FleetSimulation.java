@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.fleet.peers;
 
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,18 +15,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.MaintenanceWindow;
-import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 
 /** Which maintenance windows concern a backend: those of its service and those of its node. */
 final class ActiveMaintenance {

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.plan;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.RouteVariant;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 
 /**
  * The planned weight of a node's server in a pool of the PROXY hop. Pure.

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.Collection;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.plan;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * The state that one plan leaves for the next, so that decisions have inertia.

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
  * The plan of a service without a single primary, and what the next plan needs of it. Pure.

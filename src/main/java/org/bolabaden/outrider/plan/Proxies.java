@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
  * Tells which backends really get new sessions from the proxies, which can differ from the plan. Everything that is

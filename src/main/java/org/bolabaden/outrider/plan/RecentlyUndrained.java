@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** Remembers when a service's drained backends got sessions again, for as long as slow start needs it. Pure. */
 final class RecentlyUndrained {

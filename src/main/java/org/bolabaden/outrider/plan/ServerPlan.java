@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.support.observe.LabelSet;
 import org.bolabaden.outrider.support.observe.Worded;

@@ -2,11 +2,11 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.RouteVariant;
-import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 
 /**
  * A backend of HAProxy that spreads the visitors of this node's busy copy over all copies of a route, by the PROXY hop. Pure.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.plan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.Percent;
 
 /**
  * The ramp of a backend that recovered: a tenth of its weight at once, then as much more at each tenth of the time, all

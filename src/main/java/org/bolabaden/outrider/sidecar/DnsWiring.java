@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.update.PublicRecords;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.health.drain.DrainStage;
 

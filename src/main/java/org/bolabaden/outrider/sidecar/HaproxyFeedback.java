@@ -13,10 +13,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.jboss.logging.Logger;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.junit.jupiter.api.Test;

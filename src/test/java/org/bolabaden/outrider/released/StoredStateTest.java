@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.apply.haproxy.sync.AppliedPlan;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
 import org.bolabaden.outrider.support.observe.Event;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 
 /** Determines this node's public address by a vote among echo services. */
 public final class AddressVote {

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.apply.dns;
 
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 
 /**
  * Identifies a record set: all addresses of one type that a name has.

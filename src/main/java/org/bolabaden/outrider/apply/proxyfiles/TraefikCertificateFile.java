@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
-import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.support.files.DraftDirectory;
 import org.bolabaden.outrider.support.process.SocketOwners;
 

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.bolabaden.outrider.support.process.Commands;
 

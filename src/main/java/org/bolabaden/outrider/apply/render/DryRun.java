@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.ScratchDirectory;

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.HistoryEntry;
 import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**

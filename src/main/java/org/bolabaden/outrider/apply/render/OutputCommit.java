@@ -13,8 +13,8 @@ import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileContent;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.Diffs;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /**
  * The text that an output would get if it were written now.

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Makes a proxy read its files anew, and proves that it did. Blocks for at most a time limit of its own. */
 @FunctionalInterface

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /** Counts the results of rendering each template, for Prometheus: {@code outrider_render_total{template,result}}. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /** Adapts a round to a HAProxy without a runtime socket: it puts writes off by {@link ReloadPace}, and asks for reloads that no write causes. Not thread-safe. */

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.time.Deadline;
 

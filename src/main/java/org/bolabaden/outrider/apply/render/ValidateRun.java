@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.ValidateResult;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**

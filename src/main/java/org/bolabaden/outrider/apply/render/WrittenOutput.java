@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.Diffs;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**

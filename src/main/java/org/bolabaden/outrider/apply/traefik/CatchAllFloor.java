@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.traefik.ForeignRouter.Overlap;
-import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.HttpsEntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;

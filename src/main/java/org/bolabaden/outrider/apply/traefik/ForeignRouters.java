@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.traefik.ForeignRouter.Overlap;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;

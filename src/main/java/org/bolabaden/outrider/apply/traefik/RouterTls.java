@@ -8,9 +8,9 @@ import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.Patterns;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
-import org.bolabaden.outrider.config.registry.HostPattern;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
  * Decides which TLS options a service's routers have, and which router serves its wildcard hosts. The two are linked

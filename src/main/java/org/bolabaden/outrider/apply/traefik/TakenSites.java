@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Reach;
 
 /** Finds the sites of services.yaml whose rendered routers rank below a catch-all. Pure. */

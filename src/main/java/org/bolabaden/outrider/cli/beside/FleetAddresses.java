@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.beside;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.support.names.HostName;
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.report.api.StatusJson;
 import org.bolabaden.outrider.support.http.ByteConnection;
 import org.bolabaden.outrider.support.http.HttpExchange;

@@ -8,7 +8,7 @@ import java.net.Socket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.http.ByteConnection;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.PemFiles;

@@ -5,8 +5,8 @@ import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.apply.dns.update.RemovedNode;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.config.registry.DnsSettings;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

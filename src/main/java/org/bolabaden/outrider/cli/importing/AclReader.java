@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.cli.importing.Acl.Truth;
-import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /** Reads the conditions of a section of haproxy.cfg. A test that it does not know is {@link Truth#UNKNOWN}, never true or false. Pure. */
 final class AclReader {

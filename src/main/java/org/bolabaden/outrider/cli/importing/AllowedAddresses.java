@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.Acl.Truth;
-import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 
 /** Converts a refusal of haproxy.cfg that goes by the visitor's address into the key {@code allow}. Pure. */
 final class AllowedAddresses {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection.Line;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
-import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
  * Converts the servers of a backend of haproxy.cfg. A service has one check and one protocol, so its servers have to

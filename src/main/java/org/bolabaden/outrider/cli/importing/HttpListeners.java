@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
  * Chooses the frontend ports of a haproxy.cfg that become the edge's two HTTP ports. A firewall may have guarded any

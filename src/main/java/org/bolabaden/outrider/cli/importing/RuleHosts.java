@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.importing;
 
 import java.util.List;
 import java.util.Locale;
-import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**

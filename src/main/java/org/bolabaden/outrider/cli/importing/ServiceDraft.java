@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 
 /** A service for services.yaml while the import builds it from the user's files. */
 final class ServiceDraft implements Finding, CheckDraft {

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.RegistryText;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Writes the findings of an import as a services.yaml, or as the additions to an existing one. */

@@ -2,11 +2,11 @@ package org.bolabaden.outrider.cli.nodes;
 
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.edit.NodeLines;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

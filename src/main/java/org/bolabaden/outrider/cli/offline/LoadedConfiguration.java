@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.routing.LastDiscovered;
 

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.offline;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 
 /** Lets a command read the files as a sidecar does that was started with {@code --haproxy}, of which no file tells. */

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.reference;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

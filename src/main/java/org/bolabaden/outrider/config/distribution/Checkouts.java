@@ -11,7 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.PrivateFiles;

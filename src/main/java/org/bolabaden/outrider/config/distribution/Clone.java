@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.observe.QuotableText;
 

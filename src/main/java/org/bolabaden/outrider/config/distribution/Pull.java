@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.PrivateFiles;
 import org.bolabaden.outrider.support.observe.QuotableText;

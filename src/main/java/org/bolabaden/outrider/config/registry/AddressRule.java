@@ -5,6 +5,10 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.values.Loopback;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * Decides which addresses of a host name in the registry this node and its proxies may connect to. The rule is applied

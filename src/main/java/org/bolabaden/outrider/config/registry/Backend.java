@@ -2,6 +2,11 @@ package org.bolabaden.outrider.config.registry;
 
 import java.net.URI;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -2,6 +2,8 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 
 /**
  * An entry of services.yaml without {@code backends}, which adds to the backend of that name in a followed HAProxy.

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.config.registry;
 
 import java.time.Instant;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /**
  * The configuration in force: this node's settings and the registry.

@@ -7,6 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

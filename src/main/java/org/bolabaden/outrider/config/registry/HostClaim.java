@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 
 /**
  * A host and a path that a service serves. HAProxy, Traefik and {@code explain} all follow the order of these claims.

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

@@ -2,6 +2,8 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.config.registry;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** Lists this node's peers: those that the settings name, or else the other nodes of the registry. */
 public final class PeerList {

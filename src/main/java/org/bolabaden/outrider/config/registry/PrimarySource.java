@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.config.registry;
 
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.tls.CheckTls;
 

@@ -2,6 +2,9 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The settings for a host name that is discovered in container labels: an entry of services.yaml without

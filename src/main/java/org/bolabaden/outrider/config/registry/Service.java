@@ -4,6 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * A service of the registry, which clients can reach through any node.

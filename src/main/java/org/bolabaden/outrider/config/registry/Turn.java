@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.config.registry;
 
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The fleet's choice of the one copy that gets the clients of a service.

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.certificates;
 
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /** The node at which a certificate entered the fleet, and how it did. */

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.certificates;
 
 import java.io.IOException;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** The other nodes, as sources of certificates. */
 public interface CertificatePeers {

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.certificates;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * What this node knows of one peer's certificates.

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.services.Unserved;

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.HostName;

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery;
 
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /** The service or router that gets a request at this node. */
 public sealed interface RequestTaker {

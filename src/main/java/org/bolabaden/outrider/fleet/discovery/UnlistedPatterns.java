@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.support.cause.Cause;

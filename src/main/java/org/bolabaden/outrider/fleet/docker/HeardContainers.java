@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.docker;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 
 /**

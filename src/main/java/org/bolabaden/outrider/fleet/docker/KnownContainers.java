@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonTrees;

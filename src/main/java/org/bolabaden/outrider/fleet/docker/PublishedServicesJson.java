@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.support.files.JsonKeys;
 
 /**

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.docker;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * Recognises by its address a node that was renamed in services.yaml, so that its containers stay known until it

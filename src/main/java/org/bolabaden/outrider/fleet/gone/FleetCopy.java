@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.gone;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**

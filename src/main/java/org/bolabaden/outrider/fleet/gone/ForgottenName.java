@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.gone;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The note that {@code outrider forget} leaves for one node's name. Every node keeps the notes that it hears and tells them on, so they

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.gone;
 
 import java.util.Locale;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * One node's copy of a name that it does not serve now, as this node judges it.

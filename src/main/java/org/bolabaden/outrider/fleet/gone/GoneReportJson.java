@@ -5,7 +5,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.holder;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Place;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.holder;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** An application's container on one node. It stays the same when Compose recreates the container. */
 public record CopyId(NodeName node, ApplicationId application) {

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.holder;
 
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.support.observe.Worded;
 

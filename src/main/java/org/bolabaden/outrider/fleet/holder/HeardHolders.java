@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.holder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * What the peers have said about holders since this process began.

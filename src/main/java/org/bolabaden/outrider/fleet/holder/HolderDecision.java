@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**

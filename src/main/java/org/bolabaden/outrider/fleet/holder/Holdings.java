@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Place;
 
 /** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.holder;
 
 import java.time.Instant;
 import java.util.Comparator;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 
 /**

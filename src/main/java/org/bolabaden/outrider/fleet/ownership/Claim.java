@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.List;
 import java.util.Locale;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Finds a node's name in a host name: {@code dozzle.node1.example.org} and {@code node1.example.org} are node1's. */

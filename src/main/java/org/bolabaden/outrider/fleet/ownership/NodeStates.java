@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import java.time.Instant;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The dead and the renamed nodes among those that made claims.

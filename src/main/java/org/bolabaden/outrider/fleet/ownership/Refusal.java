@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * A container's claim to a host name that was refused, so that other nodes send it no visitors.

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * Copies on several nodes that share the clients of a name, although neither a label nor services.yaml asks for that.

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostResolver;

@@ -10,8 +10,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.peers;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.observe.Worded;
 
 /**

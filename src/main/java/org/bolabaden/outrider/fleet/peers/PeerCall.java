@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 import org.jspecify.annotations.Nullable;
 

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.NodeSettings.Peers;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.tls.HostRoots;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.peers;
 
 import java.net.URI;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * Which peer is asked for which node's report.

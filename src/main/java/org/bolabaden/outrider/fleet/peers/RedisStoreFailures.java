@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.RedisRefusedException;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;

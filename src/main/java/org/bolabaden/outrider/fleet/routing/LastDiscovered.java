@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Instant;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.NodeMark;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;

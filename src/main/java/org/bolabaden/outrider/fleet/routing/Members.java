@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The nodes of the fleet, as the user's files name them.

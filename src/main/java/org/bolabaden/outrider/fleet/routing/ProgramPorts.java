@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.support.process.SocketOwners;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;

@@ -4,9 +4,9 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.registry.DiscoverySettings;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.support.time.Deadline;
 

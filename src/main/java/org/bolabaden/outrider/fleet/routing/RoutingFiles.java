@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.offers.KnownOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;

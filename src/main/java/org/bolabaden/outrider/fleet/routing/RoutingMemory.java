@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.AskingContainers;
 import org.bolabaden.outrider.fleet.docker.CopyContainer;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.routing;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * One request for a name or a port: a row of the {@link NameTable}.

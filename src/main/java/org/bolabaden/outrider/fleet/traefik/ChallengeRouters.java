@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.support.names.Endpoint;
 

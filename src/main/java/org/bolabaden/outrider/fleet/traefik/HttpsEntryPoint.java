@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.HostPattern;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /** The files with routers of Outrider's own that lie beside the file that is rendered for Traefik. */
 public enum RouterFile {

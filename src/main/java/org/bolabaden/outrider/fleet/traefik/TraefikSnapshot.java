@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**

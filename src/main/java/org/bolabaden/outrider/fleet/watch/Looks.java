@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.watch;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.probe.ProbeEngine;
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * An operator's order that a node, service or backend take no new sessions; its existing sessions go on.

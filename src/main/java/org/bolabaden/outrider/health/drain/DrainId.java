@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.drain;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * Identifies one drain. A later drain of the same target has another id.

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.drain;
 
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The drains and undrains that operators made on other nodes, as far as they are known. It is asked for each plan, so

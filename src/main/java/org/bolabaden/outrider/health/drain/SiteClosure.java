@@ -2,9 +2,9 @@ package org.bolabaden.outrider.health.drain;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * How the nodes tell each other that a copy fills up. Asking such a copy for a page would only lengthen its queue. The entries stand among

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.health.outliers;
 
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.weights.PoolShares;
 
 /**

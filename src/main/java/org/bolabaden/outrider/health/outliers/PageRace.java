@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Hops;
-import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**

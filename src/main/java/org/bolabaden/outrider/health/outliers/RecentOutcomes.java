@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** The outcomes of one service's requests in the last two minutes, as the readings of the counters brought them. */
 final class RecentOutcomes {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
 import org.bolabaden.outrider.health.outliers.Suspicion.Trial;
 import org.jspecify.annotations.Nullable;

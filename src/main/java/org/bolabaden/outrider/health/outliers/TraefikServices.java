@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which backends stand behind a service in Traefik's metrics. Pure. */

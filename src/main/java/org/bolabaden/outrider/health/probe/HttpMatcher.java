@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.HeaderValue;
-import org.bolabaden.outrider.config.registry.Regex;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HeaderValue;
+import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.jspecify.annotations.Nullable;
 
 /** What an HTTP answer must have, made ready once for all checks of a backend. */

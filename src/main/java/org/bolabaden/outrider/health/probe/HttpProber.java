@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.jspecify.annotations.Nullable;
 

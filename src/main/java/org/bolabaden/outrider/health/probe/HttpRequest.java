@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.routes.Hops;
 
 /**
  * A request over HTTP/1.1, without a body.

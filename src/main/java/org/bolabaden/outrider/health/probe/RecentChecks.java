@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
  * Remembers how long the last {@value #REMEMBERED} checks of each listed backend took, to show a trend.

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.EscapedBytes;
-import org.bolabaden.outrider.config.registry.TcpExpectation;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.sentinel;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
  * The detector for a service whose primary is named in the registry.

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.sentinel;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** A primary came back from a restart without most of its keys. */

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.sentinel;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** The one backend of a service that may get its sessions, or the reason why there is none. */
 public sealed interface Primary {

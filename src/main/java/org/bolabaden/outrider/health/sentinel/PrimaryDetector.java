@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.sentinel;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

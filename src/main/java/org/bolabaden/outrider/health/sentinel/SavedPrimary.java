@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.sentinel;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * The saved decision and failovers of one service.

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;

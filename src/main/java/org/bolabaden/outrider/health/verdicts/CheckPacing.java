@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health.verdicts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** Lets this node check a backend less often while its verdict agrees with the nodes that check it closely. */
 @FunctionalInterface

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.verdicts;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.verdicts;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;

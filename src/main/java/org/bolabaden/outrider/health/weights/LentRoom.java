@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.weights;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /**

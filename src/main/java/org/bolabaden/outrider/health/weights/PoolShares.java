@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.weights;
 
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
  * What the {@link WeightController} asks of one pool's plan.

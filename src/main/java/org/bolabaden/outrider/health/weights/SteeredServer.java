@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.health.weights;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.Percent;
 
 /** One server's results and its share, as the {@link WeightController} describes them. All times are seconds. */
 final class SteeredServer {

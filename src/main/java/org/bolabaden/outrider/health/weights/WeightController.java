@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.Percent;
 
 /**
  * Sets the weights of one pool by what its visitors get. It does no I/O, and time is an argument.

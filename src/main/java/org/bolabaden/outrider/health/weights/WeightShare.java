@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.health.weights;
 
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.Percent;
 
 /**
  * The part of its weight that a server keeps.

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.api;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.Plan;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.RemainingSessions;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.Cause;

@@ -9,7 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.Stages;

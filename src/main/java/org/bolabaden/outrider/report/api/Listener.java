@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.internals.CountingServer;
 import org.bolabaden.outrider.support.internals.HttpInternals;

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.Admission;
 import org.bolabaden.outrider.fleet.peers.PeerCall;
 import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.Admission;
 import org.bolabaden.outrider.fleet.peers.CheckNotices;
 import org.bolabaden.outrider.fleet.peers.NodeReport;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.Epoch;
 import org.bolabaden.outrider.health.sentinel.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.Primary.Offered;

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.stages.Stages;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.Isolation;

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterResults;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.report.notify;
 
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Receiver;
-import org.bolabaden.outrider.config.registry.Receiver.Selection;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.traffic;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;
 

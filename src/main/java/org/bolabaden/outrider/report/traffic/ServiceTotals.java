@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.traffic;
 
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.Traffic;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /**

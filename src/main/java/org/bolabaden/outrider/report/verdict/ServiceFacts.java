@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;

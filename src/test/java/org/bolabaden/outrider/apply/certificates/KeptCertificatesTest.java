@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
-import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;

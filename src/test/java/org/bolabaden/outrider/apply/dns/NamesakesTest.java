@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 
 /** Machines that are all called node1 look at one zone, once a minute. */

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.dns.Change.Purpose;
 import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

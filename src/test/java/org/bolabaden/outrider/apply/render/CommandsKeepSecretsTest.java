@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.render.check.ValidateResult;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.process.Commands;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.TurnsModel;
-import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.support.process.FreePorts;

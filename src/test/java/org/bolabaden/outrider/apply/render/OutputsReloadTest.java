@@ -11,7 +11,7 @@ import java.util.List;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.apply.render.Reload.Outcome;
 import org.bolabaden.outrider.apply.render.model.TestModels;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.process.Commands;

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Renders the hop's sections of HAProxy's file, on a node that is called alder. */

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.Commands;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.config.registry.CachePolicy;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikLists;

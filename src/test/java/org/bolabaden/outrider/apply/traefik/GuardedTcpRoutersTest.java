@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.junit.jupiter.api.Test;

@@ -15,8 +15,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.HttpVersion;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
@@ -103,7 +103,7 @@ class ReloadTest {
                 new Check.Common(new Check.Schedule(Duration.ofHours(1), Duration.ofMillis(500))),
                 new Check.Http.Request("GET", "/_healthz", java.util.Optional.empty(), Map.of()),
                 Check.Http.Expectation.of(
-                        org.bolabaden.outrider.config.registry.StatusRanges.DEFAULT, java.util.Optional.empty()),
+                        org.bolabaden.outrider.config.registry.checks.StatusRanges.DEFAULT, java.util.Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
         traefik.write("out.yaml", text(service(S).check(rare).peer(one.port()).peer(two.port())));

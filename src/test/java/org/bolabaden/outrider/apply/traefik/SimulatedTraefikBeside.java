@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.model.TraefikBeside;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 
 /** Plans Outrider's routers as {@link RunningTraefik} does, from snapshots that the simulation hands over. */

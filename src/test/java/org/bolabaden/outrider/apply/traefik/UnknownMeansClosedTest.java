@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.process.Commands.Result;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.report.notify.send.ReceivingServer;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.junit.jupiter.api.AfterEach;

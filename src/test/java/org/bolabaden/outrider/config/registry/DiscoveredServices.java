@@ -10,6 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */

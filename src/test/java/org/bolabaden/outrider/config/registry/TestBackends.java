@@ -6,6 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Backends, services and registries with good defaults. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.Outcome;
 import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Scenario;
-import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.junit.jupiter.api.Test;
 

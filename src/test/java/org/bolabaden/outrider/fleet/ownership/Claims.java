@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Balance;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Forwarding;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.RouteGuard;
 import org.bolabaden.outrider.config.registry.ServedHost;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */

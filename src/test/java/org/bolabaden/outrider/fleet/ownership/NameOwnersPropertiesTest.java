@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
 @Tag("untimed")

@@ -9,10 +9,10 @@ import static org.bolabaden.outrider.fleet.ownership.Claims.published;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

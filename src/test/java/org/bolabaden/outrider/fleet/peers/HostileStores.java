@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;

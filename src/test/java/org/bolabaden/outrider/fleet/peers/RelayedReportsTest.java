@@ -6,7 +6,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;

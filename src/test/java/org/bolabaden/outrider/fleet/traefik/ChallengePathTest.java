@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

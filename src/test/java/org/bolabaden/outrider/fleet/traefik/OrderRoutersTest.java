@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 import org.junit.jupiter.api.Test;
 

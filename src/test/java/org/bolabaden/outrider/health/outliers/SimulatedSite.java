@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.WeightShare;
 

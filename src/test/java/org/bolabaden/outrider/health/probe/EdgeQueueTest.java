@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AddressRule;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.probe.EdgeCharge.Urgency;
 import org.junit.jupiter.api.Test;

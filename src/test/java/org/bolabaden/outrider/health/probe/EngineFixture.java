@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.process.FreePorts;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** A listener that remembers, and asks for the next check after the backend's interval. */
 final class Results implements ProbeListener {

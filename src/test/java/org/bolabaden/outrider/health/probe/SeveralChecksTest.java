@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.Check.Several.Mode;
-import org.bolabaden.outrider.config.registry.HttpVersion;
-import org.bolabaden.outrider.config.registry.StatusRanges;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.Check.Several.Mode;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.junit.jupiter.api.Test;
 
 /** A name with several addresses, and a check that consists of several. */

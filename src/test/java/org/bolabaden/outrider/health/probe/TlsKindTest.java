@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterAll;

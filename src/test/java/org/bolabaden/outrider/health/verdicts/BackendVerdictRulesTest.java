@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.HealthRules.FlapDamping;
+import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.PeerDetails;

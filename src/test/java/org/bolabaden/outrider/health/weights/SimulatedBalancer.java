@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.traffic.SlidingMean;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.PoolRules;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /** A HAProxy as far as weights go, with its rounded sliding means, and the controller that reads them. */

@@ -19,8 +19,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import org.bolabaden.outrider.config.registry.Receiver.Address;
-import org.bolabaden.outrider.config.registry.Receiver.Ntfy;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Ntfy;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.EventTable;
 

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Receiver.Pace;
-import org.bolabaden.outrider.config.registry.Receiver.Selection;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** A digest, and a time that passes when it is told to. */

@@ -17,8 +17,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.IntRange;
-import org.bolabaden.outrider.config.registry.Receiver.Pace;
-import org.bolabaden.outrider.config.registry.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** Whatever happens, in whatever order, and however often a delivery fails. */

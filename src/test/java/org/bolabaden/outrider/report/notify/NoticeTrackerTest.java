@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Receiver.Pace;
-import org.bolabaden.outrider.config.registry.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 

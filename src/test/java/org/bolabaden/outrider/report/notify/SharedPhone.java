@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;

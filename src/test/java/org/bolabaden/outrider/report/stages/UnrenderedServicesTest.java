@@ -12,9 +12,9 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.apply.render.OutputStatus.State;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

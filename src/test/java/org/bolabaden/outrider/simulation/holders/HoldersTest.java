@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.OfferedName;

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**

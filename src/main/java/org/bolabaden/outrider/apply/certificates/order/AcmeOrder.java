@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;

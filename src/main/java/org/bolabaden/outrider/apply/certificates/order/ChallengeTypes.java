@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.update.TextPropagation;
 import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.http.HttpCaller;
 
 /**

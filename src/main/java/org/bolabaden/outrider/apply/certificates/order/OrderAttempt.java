@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.dns.update.TextPropagation;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 

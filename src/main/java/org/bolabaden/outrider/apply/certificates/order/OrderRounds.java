@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;

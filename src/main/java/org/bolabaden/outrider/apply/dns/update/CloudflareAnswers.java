@@ -12,7 +12,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.config.registry.DnsSettings.Cloudflare;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostName;

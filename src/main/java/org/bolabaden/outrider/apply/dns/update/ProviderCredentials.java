@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.DnsSettings.Cloudflare;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
 import org.bolabaden.outrider.support.observe.SecretsInUse;
 import org.bolabaden.outrider.support.secret.EnvironmentFile;
 import org.bolabaden.outrider.support.secret.EnvironmentFile.Value;

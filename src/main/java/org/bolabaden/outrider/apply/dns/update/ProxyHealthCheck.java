@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.ProxyHealth;
-import org.bolabaden.outrider.config.registry.DnsSettings.EdgeCheck;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;

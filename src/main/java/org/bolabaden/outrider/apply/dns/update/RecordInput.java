@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.RecordKey;
-import org.bolabaden.outrider.config.registry.DnsSettings;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The current facts from which this node's desired records follow.

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.SetPlan;
 import org.bolabaden.outrider.apply.dns.ZonePlanner;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.support.http.HttpCaller;
 
 /** Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a name stays. */

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 
 /** Adds and removes TXT records by dynamic updates (RFC 2136), in any zone of the server. */
 final class Rfc2136Texts implements ZoneTexts {

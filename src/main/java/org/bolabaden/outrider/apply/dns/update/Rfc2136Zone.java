@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
-import org.bolabaden.outrider.config.registry.DnsSettings.Rfc2136;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
 
 /**
  * A zone on a name server that accepts dynamic updates. Its records have no comments, so the owner marks are TXT

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.dns.update;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 
 /**
  * A resource record in a DNS message; in an update its class says what is meant (RFC 2136, 2.4 and 2.5).

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.support.http.HttpCaller;
 
 /**

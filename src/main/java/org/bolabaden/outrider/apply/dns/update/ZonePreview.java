@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.Namesakes;
-import org.bolabaden.outrider.config.registry.DnsSettings;
-import org.bolabaden.outrider.config.registry.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.HttpCaller;
 
 /** Computes the changes that would be made to the DNS zone now, without making them. */

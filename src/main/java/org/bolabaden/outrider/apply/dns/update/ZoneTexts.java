@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.dns.update;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.support.http.HttpCaller;
 
 /**

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Check;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.checks.Check;
 
 /**
  * Suggests what to write into services.yaml when HAProxy's own check asks for more than ours, such as which server is

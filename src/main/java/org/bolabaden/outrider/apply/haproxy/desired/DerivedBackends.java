@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.desired;
 
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
 
 /**
  * The backends that {@code builtin:haproxy-http} renders beside a service's own. No service can have their names, since

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 

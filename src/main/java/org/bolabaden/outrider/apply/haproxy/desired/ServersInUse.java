@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
  * The backends that HAProxy serves when it first answers, so that none is taken out merely because Outrider started.

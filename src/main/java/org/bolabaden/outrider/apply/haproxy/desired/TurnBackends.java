@@ -4,13 +4,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.plan.Plan;
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 
 /**
  * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.bolabaden.outrider.support.process.Commands;
 

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.render.Reload;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.Session;
 import org.bolabaden.outrider.apply.haproxy.sync.RemovedServers;
-import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
 
 /**
  * Decides which sessions in HAProxy's old workers end. A reload is mostly for another application, so no session ends because of its age.

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.sessions;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.Failover;
 
 /**

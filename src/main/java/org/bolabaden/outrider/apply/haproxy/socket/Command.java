@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.net.InetAddress;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /** One change of the running HAProxy. {@link #line()} is what is sent; values were validated at construction. */

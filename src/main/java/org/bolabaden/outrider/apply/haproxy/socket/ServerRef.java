@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.support.observe.Published;
 import org.jspecify.annotations.Nullable;

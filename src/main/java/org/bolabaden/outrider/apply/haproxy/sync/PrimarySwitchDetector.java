@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends.Pool;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /** Detects in readings of HAProxy that a single-primary pool has switched. Confined to the applier's thread; no I/O. */

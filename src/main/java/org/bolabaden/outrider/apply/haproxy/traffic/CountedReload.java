@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 
 import java.util.List;
 import org.bolabaden.outrider.apply.render.Reload;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Reads HAProxy's counters before each reload, since the worker takes them with it. */
 public record CountedReload(Reload haproxy, HaproxyRequests requests) implements Reload {

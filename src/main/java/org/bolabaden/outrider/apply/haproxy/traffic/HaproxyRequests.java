@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.ProxyGrowth;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
 import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
-import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /**

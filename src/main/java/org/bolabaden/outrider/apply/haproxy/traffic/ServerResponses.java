@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.BackendId;
+import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /** Hears what HAProxy's counters show. It is called on the thread that reads them, and must not block. */
 public interface TrafficListener {

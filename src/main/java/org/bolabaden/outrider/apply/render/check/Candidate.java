@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.check;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 
 /**
  * A newly rendered text that may replace a proxy's configuration file, once every check has passed it.

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 
 /** Finds {@code validate} and {@code reload} commands whose program is not on this machine, before they are needed. */
 public final class MissingPrograms {

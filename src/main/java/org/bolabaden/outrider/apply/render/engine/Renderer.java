@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.QuotableText;
 

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.net.URI;
-import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 
 /**
  * How backends are checked.

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.EntryPoints;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /**
  * The entry point at which this node's routers for other nodes' routes listen.

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Hops;
-import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.HostPattern;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /** Requests or connections that a frontend of HAProxy sends to a service. */

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**

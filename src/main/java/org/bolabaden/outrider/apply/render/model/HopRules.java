@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressRange;
-import org.bolabaden.outrider.config.registry.AddressTerms;
-import org.bolabaden.outrider.config.registry.FleetMarks;
-import org.bolabaden.outrider.config.registry.Hops;
-import org.bolabaden.outrider.config.registry.NodeMark;
-import org.bolabaden.outrider.config.registry.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.FleetMarks;
+import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.Quoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 

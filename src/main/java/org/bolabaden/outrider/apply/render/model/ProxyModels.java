@@ -2,10 +2,10 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.CertificatePlaces;
-import org.bolabaden.outrider.config.registry.CertificateSettings;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.names.Endpoint;
 

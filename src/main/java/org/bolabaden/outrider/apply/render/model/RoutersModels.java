@@ -2,10 +2,10 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.net.InetAddress;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**

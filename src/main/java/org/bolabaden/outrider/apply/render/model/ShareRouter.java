@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.RouteVariant;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 

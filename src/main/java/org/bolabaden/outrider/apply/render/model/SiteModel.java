@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.HostPattern;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /**

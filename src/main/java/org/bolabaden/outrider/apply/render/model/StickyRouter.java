@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import org.bolabaden.outrider.config.registry.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 
 /**
  * The router that keeps the visitors of a sticky route with their twin, on a node whose own twin serves.

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.Collection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** The Traefik on this node, as far as Outrider's files for it depend on its routers from other sources. */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.HostClaim;
-import org.bolabaden.outrider.config.registry.HostPattern;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /**

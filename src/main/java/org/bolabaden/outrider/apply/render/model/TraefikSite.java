@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /** Translates a {@link Site} into Traefik's middlewares, in the order in which a request passes them. Pure. */

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.RouteVariant;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 
 /**
  * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them when the turn passes.

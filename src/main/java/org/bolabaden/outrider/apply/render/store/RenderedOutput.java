@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.render.store;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 
 /**
  * The text that a template renders from the present model.

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.Proxy;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.traefik.check.Value.Entry;
 import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.Value.Table;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;

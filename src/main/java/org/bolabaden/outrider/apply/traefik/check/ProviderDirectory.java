@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
 import org.bolabaden.outrider.support.files.FileContent;
 

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.apply.traefik.check.Value.Items;
 import org.bolabaden.outrider.apply.traefik.check.Value.Nothing;
 import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.Value.Table;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.DynamicShapes;
 import org.bolabaden.outrider.fleet.traefik.model.Shape;
 import org.bolabaden.outrider.support.observe.QuotableText;

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.apply.traefik.check;
 
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 
 /**
  * The release and rule syntax of the Traefik that reads the rendered files.

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Edition;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** Fetches the peers' greater editions, and carries out the {@link EditionChoice} for each. It blocks, and is not thread-safe. */
 final class EditionFetcher {

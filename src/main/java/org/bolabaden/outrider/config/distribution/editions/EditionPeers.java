@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** The peers, from which this node can fetch newer versions of the registry. */
 public interface EditionPeers {

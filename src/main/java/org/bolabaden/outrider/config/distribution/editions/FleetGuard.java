@@ -7,15 +7,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
 import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.running.ChangeGuard;
 import org.bolabaden.outrider.config.registry.running.HeldChange;
 import org.bolabaden.outrider.config.registry.running.NodeListGuard;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * Holds the changes of this node's files that would harm the fleet. With {@code method: peers} they would reach all nodes, so it then also

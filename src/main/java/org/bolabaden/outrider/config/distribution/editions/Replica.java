@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
 import org.bolabaden.outrider.config.registry.Edition;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.AtomicFile;
 
 /**

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.DistributionSettings;
-import org.bolabaden.outrider.config.registry.Loopback;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.Loopback;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.secret.Writers;
 

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.config.registry.load;
 
 import java.util.function.BiConsumer;
-import org.bolabaden.outrider.config.registry.CertificatePlaces;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /** Warns of settings that are valid but keep {@code certificates:} from working. */
 final class CertificateAdvice {

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.config.registry.load;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.HeaderValue;
-import org.bolabaden.outrider.config.registry.Regex;
-import org.bolabaden.outrider.config.registry.RegexSize;
-import org.bolabaden.outrider.config.registry.TcpExpectation;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HeaderValue;
+import org.bolabaden.outrider.config.registry.checks.Regex;
+import org.bolabaden.outrider.config.registry.checks.RegexSize;
+import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 
 /**

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;

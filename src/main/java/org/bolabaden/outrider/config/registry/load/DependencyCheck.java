@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;

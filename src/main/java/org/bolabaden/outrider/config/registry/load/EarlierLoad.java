@@ -3,9 +3,9 @@ package org.bolabaden.outrider.config.registry.load;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.RegistryRights;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 /**
  * What one load of the registry leaves for the next, so that an edit costs little more than what it changes.

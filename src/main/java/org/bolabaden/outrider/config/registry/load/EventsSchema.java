@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.NodeSettings.Events;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Events;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;

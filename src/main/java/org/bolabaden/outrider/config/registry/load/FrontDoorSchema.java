@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.FrontDoorRules;
+import org.bolabaden.outrider.config.registry.settings.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.config.registry.load;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.HttpVersion;
-import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 

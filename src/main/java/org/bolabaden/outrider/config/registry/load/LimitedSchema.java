@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.bolabaden.outrider.config.registry.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;

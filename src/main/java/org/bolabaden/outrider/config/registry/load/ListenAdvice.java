@@ -2,11 +2,11 @@ package org.bolabaden.outrider.config.registry.load;
 
 import java.net.InetAddress;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Loopback;
 import org.bolabaden.outrider.config.registry.Node;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.Loopback;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.ForeignFile;

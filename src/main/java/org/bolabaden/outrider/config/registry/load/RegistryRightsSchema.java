@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.RegistryRights;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Key;

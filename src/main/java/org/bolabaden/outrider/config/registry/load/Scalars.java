@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Percent;
+import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.Key;

@@ -5,13 +5,13 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.DnsSettings;
-import org.bolabaden.outrider.config.registry.NodeSettings;
-import org.bolabaden.outrider.config.registry.PeerStore;
-import org.bolabaden.outrider.config.registry.Receiver;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.tls.CheckTls;
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /** Warns of service settings that this node's proxy cannot apply. */
 final class SiteAdvice {

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.config.registry.load;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.ServiceName;
-import org.bolabaden.outrider.config.registry.StatusPageSettings;
+import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;

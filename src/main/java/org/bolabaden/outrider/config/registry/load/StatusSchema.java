@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.StatusRanges;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.CommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
 import org.bolabaden.outrider.config.registry.yaml.Key;

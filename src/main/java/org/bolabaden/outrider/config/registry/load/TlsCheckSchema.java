@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load;
 
 import java.time.Duration;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;

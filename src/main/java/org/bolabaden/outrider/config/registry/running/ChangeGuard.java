@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.config.registry.running;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeSettings;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /** Judges a change of the registry by what is known of the fleet. */
 @FunctionalInterface

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
 
 /**
  * The settings that apply while a whole file is decoded.

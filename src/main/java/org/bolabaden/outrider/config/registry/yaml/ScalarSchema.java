@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.config.registry.ValueLimitException;
+import org.bolabaden.outrider.config.registry.checks.ValueLimitException;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 import org.bolabaden.outrider.support.observe.QuotableText;
 

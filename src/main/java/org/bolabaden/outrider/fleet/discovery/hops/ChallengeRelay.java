@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.Endpoint;

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeFollower;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeState;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;

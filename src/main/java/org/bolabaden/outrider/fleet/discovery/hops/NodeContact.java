@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The other nodes whose Outrider is heard, and those whose Outrider is silent. A node in neither group is not judged

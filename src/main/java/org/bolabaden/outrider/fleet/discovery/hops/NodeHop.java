@@ -2,8 +2,8 @@ package org.bolabaden.outrider.fleet.discovery.hops;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * How this node passes requests on to one entry point of another node.

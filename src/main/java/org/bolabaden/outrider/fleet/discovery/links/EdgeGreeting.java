@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 
 /**

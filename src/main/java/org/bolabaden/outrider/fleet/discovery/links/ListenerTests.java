@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.support.names.Endpoint;

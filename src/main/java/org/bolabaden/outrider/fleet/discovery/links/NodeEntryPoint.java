@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.links;
 
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** One of the two entry points for visitors at one node. */
 public record NodeEntryPoint(NodeName node, EdgeScheme scheme) implements Comparable<NodeEntryPoint> {

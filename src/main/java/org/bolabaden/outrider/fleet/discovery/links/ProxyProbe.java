@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 

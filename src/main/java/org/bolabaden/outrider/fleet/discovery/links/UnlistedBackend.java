@@ -2,12 +2,12 @@ package org.bolabaden.outrider.fleet.discovery.links;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendId;
-import org.bolabaden.outrider.config.registry.Check;
-import org.bolabaden.outrider.config.registry.NodeName;
-import org.bolabaden.outrider.config.registry.ServiceName;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Makes backends that are not in the registry, so that the probe engine can check further addresses. */

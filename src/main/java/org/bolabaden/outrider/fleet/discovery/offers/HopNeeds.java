@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.AddressTerms;
 
 /**
  * The conditions under which another node may forward a route's requests by the hop by headers, on which the owner sees

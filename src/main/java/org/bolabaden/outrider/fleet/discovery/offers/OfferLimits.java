@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.AddressRange;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.time.Instant;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * A node's statement to a peer of since when that peer has had a claim. The peer needs it after it has lost its state directory.

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.own;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;

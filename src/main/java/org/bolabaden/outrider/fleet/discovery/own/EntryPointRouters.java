@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds.Level;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.own;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
 import org.bolabaden.outrider.fleet.ownership.NodeHosts;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;

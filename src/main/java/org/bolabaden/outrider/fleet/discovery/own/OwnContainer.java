@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SharingPolicy;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.own;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;

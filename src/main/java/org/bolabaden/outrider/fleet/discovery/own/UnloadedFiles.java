@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.UserFile;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;

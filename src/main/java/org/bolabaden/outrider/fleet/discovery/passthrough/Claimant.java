@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.Comparator;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 
 /** Another node that has routers for a name. */

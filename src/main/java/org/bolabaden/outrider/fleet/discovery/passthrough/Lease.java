@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * The permission for one node to pass the TLS connections for a server name through to another node.

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
 

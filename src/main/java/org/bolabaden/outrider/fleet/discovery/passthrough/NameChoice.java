@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Copies;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.ownership.Place;
 
 /**

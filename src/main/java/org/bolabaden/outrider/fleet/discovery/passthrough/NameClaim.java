@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**

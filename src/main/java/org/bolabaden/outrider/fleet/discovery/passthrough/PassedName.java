@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * What happens to the connections for one passed name at this node.

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.HopNames;
-import org.bolabaden.outrider.config.registry.NodeName;
 import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

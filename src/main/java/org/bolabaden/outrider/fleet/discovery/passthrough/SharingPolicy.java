@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 

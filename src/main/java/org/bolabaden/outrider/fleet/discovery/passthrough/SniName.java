@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Place;
 

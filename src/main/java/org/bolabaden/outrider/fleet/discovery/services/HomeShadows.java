@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.discovery.services;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.discovery.services;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 

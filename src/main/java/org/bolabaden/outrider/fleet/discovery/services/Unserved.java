@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
  * A route of another node that this node refuses, because the hop to that node would not be safe for it.

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 
 /**

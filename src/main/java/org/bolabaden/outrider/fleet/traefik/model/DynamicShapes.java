@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 
 /**
  * The keys and types that Traefik's dynamic configuration may have, read from the table {@code traefik/keys.yaml},

@@ -5,7 +5,7 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.RegexSize;
+import org.bolabaden.outrider.config.registry.checks.RegexSize;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
 import org.bolabaden.outrider.fleet.traefik.model.Rule.Matcher;
 

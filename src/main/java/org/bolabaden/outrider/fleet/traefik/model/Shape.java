@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.traefik.model;
 
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.TraefikVersion;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 
 /** The type that a value of Traefik's dynamic configuration must have. */
 public sealed interface Shape {

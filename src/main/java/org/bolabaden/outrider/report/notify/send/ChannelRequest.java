@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.report.notify.AlertmanagerBody;
 import org.bolabaden.outrider.report.notify.ChannelBodies;
 import org.bolabaden.outrider.report.notify.DiscordBody;

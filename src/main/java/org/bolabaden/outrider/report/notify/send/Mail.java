@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.config.registry.Receiver.Email;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Email;
 import org.bolabaden.outrider.report.notify.MailText;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.HostResolver;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.process.BootId;

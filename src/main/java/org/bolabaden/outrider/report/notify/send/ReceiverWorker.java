@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;

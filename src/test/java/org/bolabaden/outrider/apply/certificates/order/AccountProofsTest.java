@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.certificates.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
 
 class AccountProofsTest {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.OrderRouters;

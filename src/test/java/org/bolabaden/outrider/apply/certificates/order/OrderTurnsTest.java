@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
 import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fuzz.DnsGrammar;
 import org.bolabaden.outrider.fuzz.Hostile;
 import org.bolabaden.outrider.fuzz.JsonGrammar;

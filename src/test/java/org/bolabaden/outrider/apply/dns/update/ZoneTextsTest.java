@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Tag;

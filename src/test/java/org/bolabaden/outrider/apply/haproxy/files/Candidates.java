@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Candidates for outputs in a directory. */
 record Candidates(Path directory) {

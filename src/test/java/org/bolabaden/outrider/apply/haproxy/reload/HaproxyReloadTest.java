@@ -23,7 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.sync.AppliedPlan;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.render.Reload.Outcome;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.support.process.Commands;

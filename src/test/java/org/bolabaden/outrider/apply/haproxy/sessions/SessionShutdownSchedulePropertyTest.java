@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Look;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdownSchedule.Report;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 
 @Tag("untimed")
 class SessionShutdownSchedulePropertyTest {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.junit.jupiter.api.Test;
 
 /** When it looks and what it tells, to the nanosecond; times are milliseconds since A was replaced by B. */

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.files.UserSections;
 import org.bolabaden.outrider.apply.haproxy.reload.ProxyNames;
 import org.bolabaden.outrider.apply.haproxy.sync.RejectedCommands;
 import org.bolabaden.outrider.apply.haproxy.traffic.ServerCounters;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Output;
 import org.bolabaden.outrider.fuzz.Reading;

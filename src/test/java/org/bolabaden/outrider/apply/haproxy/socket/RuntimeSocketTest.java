@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.SetAddress;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

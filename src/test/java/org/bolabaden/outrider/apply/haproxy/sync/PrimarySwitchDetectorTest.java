@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector.Switch;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.junit.jupiter.api.Test;
 
 class PrimarySwitchDetectorTest {

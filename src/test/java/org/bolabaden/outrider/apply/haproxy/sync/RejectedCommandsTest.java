@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.config.registry.Weight;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.traffic.RequestMetrics;
 import org.bolabaden.outrider.report.traffic.ServiceTotals;

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.apply.traefik.check.Value.Table;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 
 /** The part of Traefik's file for names that labels gave to other nodes. */

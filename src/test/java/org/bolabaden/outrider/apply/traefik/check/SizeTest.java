@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.traefik.Renderings;
-import org.bolabaden.outrider.config.registry.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 
 /** A configuration directory that a test writes; errors are shown relative to it. */

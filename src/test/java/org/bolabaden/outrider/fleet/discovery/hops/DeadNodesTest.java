@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.ConnectOutcome;
 import org.bolabaden.outrider.fleet.discovery.links.PlainPort;
 import org.bolabaden.outrider.fleet.discovery.links.RunningEdgeWatcher;

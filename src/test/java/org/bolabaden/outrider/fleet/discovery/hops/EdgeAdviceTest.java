@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;

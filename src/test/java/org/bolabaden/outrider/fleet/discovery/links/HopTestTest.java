@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;

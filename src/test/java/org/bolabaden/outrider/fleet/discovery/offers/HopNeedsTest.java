@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.AddressTerms;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds.Level;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
 
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;

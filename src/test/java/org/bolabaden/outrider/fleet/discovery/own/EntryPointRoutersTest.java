@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
-import org.bolabaden.outrider.config.registry.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.own.OfferRules.Judged;

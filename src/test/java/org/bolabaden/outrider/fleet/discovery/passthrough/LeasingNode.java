@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** One node of {@link LeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps of their own. */
 final class LeasingNode {

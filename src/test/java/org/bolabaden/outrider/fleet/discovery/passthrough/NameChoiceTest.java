@@ -14,7 +14,7 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.cer
 import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.edgeOf;
 import static org.bolabaden.outrider.fleet.discovery.passthrough.VisitedNode.tcpClaim;
 
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;

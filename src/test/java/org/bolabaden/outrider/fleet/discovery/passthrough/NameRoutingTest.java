@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;

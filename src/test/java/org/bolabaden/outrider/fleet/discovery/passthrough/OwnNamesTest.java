@@ -9,7 +9,7 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.tra
 
 import java.time.Instant;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Copies;
+import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.junit.jupiter.api.Test;

@@ -17,8 +17,8 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;

@@ -14,7 +14,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.Check;
+import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;

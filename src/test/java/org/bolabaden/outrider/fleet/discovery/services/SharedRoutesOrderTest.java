@@ -14,8 +14,8 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.Copies;
-import org.bolabaden.outrider.config.registry.NodeName;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;

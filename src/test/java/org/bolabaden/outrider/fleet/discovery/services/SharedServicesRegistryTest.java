@@ -14,9 +14,9 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.EdgeScheme;
-import org.bolabaden.outrider.config.registry.Forwarding;
-import org.bolabaden.outrider.config.registry.ServiceName;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Receiver.Address;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
 import org.bolabaden.outrider.fuzz.Hostile;
 import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.Reading;

@@ -1,0 +1,8 @@
+/**
+ * Describes how a backend is checked: the kinds of check, their schedule, and what an answer must contain. The loader
+ * makes these values, and the probe engine reads them. Nothing here runs a check.
+ */
+@NullMarked
+package org.bolabaden.outrider.config.registry.checks;
+
+import org.jspecify.annotations.NullMarked;

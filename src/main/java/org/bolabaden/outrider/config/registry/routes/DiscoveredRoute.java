@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.config.registry.routes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the
+ * service's backends. Other nodes forward requests to them, so that the labels still decide logins, headers and paths.
+ *
+ * @param router the router's name in the owners' Traefik
+ * @param rule the router's rule, in the syntax of Traefik 3
+ * @param host the host whose requests the owners serve
+ * @param askedName the host name in Outrider's own requests; for a pattern, one of the names that the rule takes
+ * @param path a path that the rule matches, for links
+ * @param guard which kind of middleware may answer in place of the application
+ * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
+ * @param sticky whether a client stays with one container
+ * @param variants how this node forwards the requests, for each scheme that the owners serve, HTTPS first
+ * @param here the entry points at which this node accepts the route's requests
+ * @param since when the route first appeared on a node
+ * @param apart nodes that run another application under the same rule, and get none of this route's requests
+ * @param copies how the labels spread traffic over copies; with one at a time, the service's backends are in the order
+ *     in which they take over
+ * @param mark this node's mark, for its own requests to the route
+ */
+public record DiscoveredRoute(
+        String router,
+        String rule,
+        ClaimedHost host, String askedName,
+        String path,
+        RouteGuard guard,
+        boolean http2,
+        boolean sticky,
+        List<RouteVariant> variants,
+        EntryPoints here,
+        Instant since,
+        List<NodeName> apart,
+        Copies copies,
+        Optional<NodeMark> mark) {
+    /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
+    public static final String BESIDE_THE_USERS = ":shared";
+
+    public DiscoveredRoute {
+        HostName.requireValid(askedName);
+        variants = List.copyOf(variants);
+        apart = List.copyOf(apart);
+    }
+
+    /** Returns a URL at which a client reaches the route. */
+    public String link() {
+        // The path of a whole host is only that of its check.
+        return variants.getFirst().scheme().word() + "://" + askedName + (rule.contains("Path") ? path : "/");
+    }
+
+    
+}

@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.config.registry.settings;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Where the certificates of the fleet come from.
+ *
+ * @param email the contact of this node's ACME account; empty if this node orders no certificates
+ * @param directory the ACME directory of the CA
+ * @param caFile the CAs that signed the ACME directory's certificate; empty for the system's CAs
+ * @param importDir a directory that lego, certbot or a person fills with certificates; empty if this node has none
+ */
+public record CertificateSettings(
+        Optional<String> email, URI directory, Optional<Path> caFile, Optional<Path> importDir) {
+    public static final URI LETS_ENCRYPT = URI.create("https://acme-v02.api.letsencrypt.org/directory");
+
+    // The challenge listener's port is the API's port plus 11. Plus 10 is taken by discovery's relay for Traefik's own
+    // challenges.
+    private static final int ABOVE_API = 11;
+    private static final int LAST_PORT = 65_535;
+
+    /**
+     * Returns the address to which the node's proxies send HTTP-01 challenges. It is empty if the node orders no
+     * certificates, and then answers no challenges.
+     */
+    public static Optional<Endpoint> challengeListener(NodeSettings node) {
+        Endpoint api = node.api().listen();
+        return node.certificates()
+                .flatMap(CertificateSettings::email)
+                .map(any -> new Endpoint(api.host(), Math.min(api.port() + ABOVE_API, LAST_PORT)));
+    }
+}

@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.config.registry.values;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * A range of IP addresses, such as {@code 10.8.0.0/24}, or a single address.
+ *
+ * @param first an address in the range
+ * @param bits the length of the prefix
+ */
+public record AddressRange(InetAddress first, int bits) {
+    /**
+     * The private ranges, from which no client on the internet comes, in a form that both HAProxy and Traefik accept.
+     */
+    public static final List<String> PRIVATE =
+            List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "127.0.0.0/8", "fc00::/7", "::1");
+
+    /** Parses an address or a CIDR range. Returns empty if the text is neither. */
+    public static Optional<AddressRange> parse(String text) {
+        int slash = text.indexOf('/');
+        String address = slash < 0 ? text : text.substring(0, slash);
+        if (!HostName.isAddress(address)) {
+            return Optional.empty();
+        }
+        InetAddress first = InetAddress.ofLiteral(address);
+        int most = first.getAddress().length * Byte.SIZE;
+        String bits = slash < 0 ? String.valueOf(most) : text.substring(slash + 1);
+        return Optional.of(bits)
+                .filter(number -> number.matches("[0-9]{1,3}"))
+                .map(Integer::parseInt)
+                .filter(number -> number <= most)
+                .map(number -> new AddressRange(first, number));
+    }
+
+    /** Returns whether one of the ranges, given as text, contains the address. */
+    public static boolean areWith(InetAddress address, List<String> ranges) {
+        return ranges.stream().flatMap(range -> parse(range).stream()).anyMatch(range -> range.has(address));
+    }
+
+    /** Returns whether one of the ranges, given as text, contains this whole range. */
+    public boolean isWithin(List<String> ranges) {
+        return ranges.stream()
+                .flatMap(range -> parse(range).stream())
+                .anyMatch(range -> range.bits <= bits && range.has(first));
+    }
+
+    /** Returns whether this range contains the address. */
+    boolean has(InetAddress address) {
+        byte[] one = first.getAddress();
+        byte[] other = address.getAddress();
+        if (one.length != other.length) {
+            return false;
+        }
+        for (int bit = 0; bit < bits; bit++) {
+            int mask = 0x80 >> bit % Byte.SIZE;
+            if (((one[bit / Byte.SIZE] ^ other[bit / Byte.SIZE]) & mask) != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the range in CIDR notation, which both HAProxy and Traefik accept. */
+    @Override
+    public String toString() {
+        return first.getHostAddress() + "/" + bits;
+    }
+}
