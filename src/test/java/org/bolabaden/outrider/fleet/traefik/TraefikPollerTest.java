@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.load.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.model.Element;

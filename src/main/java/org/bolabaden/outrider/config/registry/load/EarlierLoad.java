@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.services.ServicesInText;
 import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 

@@ -8,6 +8,7 @@ import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /** Finds the files that include patterns name, and remembers every directory it looked into. */

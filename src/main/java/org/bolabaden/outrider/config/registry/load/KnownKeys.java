@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
+import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.WatcherSchema;
 
 /**
  * The names of all keys in Outrider's configuration files. An error message may quote such a name from a broken line,

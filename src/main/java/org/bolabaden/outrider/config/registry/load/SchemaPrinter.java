@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
+import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
+import org.bolabaden.outrider.config.registry.load.settings.WatcherSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 
 /** The JSON Schemas (draft 2020-12) of the files that users write, made from the descriptions that decode them. */

@@ -32,7 +32,7 @@ public record ConfigurationFiles(Path directory, Map<String, String> environment
         return new ConfigurationDirectory(directory, environment);
     }
 
-    Registry registry() throws ConfigurationException {
+    public Registry registry() throws ConfigurationException {
         return read().registry(read().settings());
     }
 

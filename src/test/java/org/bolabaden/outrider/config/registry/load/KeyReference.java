@@ -13,6 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
+import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
 
 /**
  * The keys of a file for docs/reference/configuration.md, made of its schema and indented as in the file. Nothing is told twice: a

@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.config.registry.load.advice;
+
+import java.util.function.BiConsumer;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+
+/** Warns of settings that are valid but keep {@code certificates:} from working. */
+final class CertificateAdvice {
+    private CertificateAdvice() {}
+
+    static void tell(NodeSettings settings, Registry registry, BiConsumer<String, String> say) {
+        if (settings.certificates().isEmpty()) {
+            return;
+        }
+        if (settings.peers().tokenFile().isEmpty()
+                && !PeerList.of(settings, registry).isEmpty()) {
+            say.accept(
+                    "peers.token_file",
+                    "is not set, so that no certificate is shared with the other nodes; expected the same long token on all nodes");
+        }
+        boolean haproxy = CertificatePlaces.haproxyDirectory(settings).isPresent();
+        if (!haproxy && CertificatePlaces.traefikFile(settings).isEmpty()) {
+            say.accept(
+                    "certificates",
+                    "go to no proxy on this node; expected builtin:traefik-http or builtin:haproxy-http among the templates");
+        }
+        if (haproxy && settings.haproxy().socket().isEmpty()) {
+            say.accept(
+                    "haproxy.socket",
+                    "is not set, so that HAProxy needs a reload for each renewed certificate; expected its runtime socket");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.config.registry.load.advice;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+
+/** Warns of service settings that this node's proxy cannot apply. */
+final class SiteAdvice {
+    private SiteAdvice() {}
+
+    /** Reports each warning with the path of its key. */
+    static void tell(NodeSettings settings, Collection<Service> services, BiConsumer<String, String> say) {
+        List<String> inputs =
+                settings.templates().stream().map(NodeSettings.Template::kind).toList();
+        Set<Integer> byName = services.stream()
+                .filter(service -> !service.site().reach().hosts().isEmpty())
+                .flatMap(service -> service.port().stream().boxed())
+                .collect(Collectors.toSet());
+        for (Service service : services) {
+            BiConsumer<String, String> of =
+                    (key, what) -> say.accept(service.section().key() + "." + service.name() + key, what);
+            boolean http = service.section() == Section.HTTP;
+            if (http && inputs.contains("builtin:haproxy-http")) {
+                ofHaproxy(service.site(), of);
+            }
+            if (http && inputs.contains("builtin:traefik-http")) {
+                ofTraefik(service, settings.traefik(), of);
+            }
+            if (!service.site().equals(Site.PLAIN)
+                    && (!inputs.isEmpty() || settings.haproxy().socket().isPresent())
+                    && inputs.stream()
+                            .noneMatch(input -> input.matches(
+                                    "builtin:.*-" + service.section().key()))) {
+                of.accept(
+                        "",
+                        "has rules for the proxy, and no built-in template renders them on this node; expected one, or service.site in your own");
+            }
+            if (!service.wire().verified()) {
+                of.accept(
+                        ".tls.verify",
+                        "is false, so that any machine between the nodes can read along; expected tls.ca with the backend's certificate, unless the network is private");
+            }
+            if (service.hosts().isEmpty() && byName.contains(service.port().orElse(0))) {
+                of.accept(
+                        ".port",
+                        "is shared by sni: if its server speaks first, as for mail and MySQL, clients wait 2 s for that; expected a port of its own then");
+            }
+        }
+    }
+
+    private static void ofHaproxy(Site site, BiConsumer<String, String> say) {
+        site.entrance()
+                .options()
+                .ifPresent(
+                        options -> say.accept(
+                                ".https.options",
+                                "are Traefik's, and may ask for a client's certificate, so that HAProxy answers 503; expected builtin:traefik-http"));
+        site.entrance()
+                .resolver()
+                .ifPresent(resolver -> say.accept(
+                        ".https.resolver",
+                        "is Traefik's; expected the certificate in the directory of haproxy.certificate"));
+    }
+
+    private static void ofTraefik(Service service, NodeSettings.Traefik traefik, BiConsumer<String, String> say) {
+        Site.Entrance entrance = service.site().entrance();
+        if (service.site().maxSessions().isPresent()) {
+            say.accept(
+                    ".max_sessions",
+                    "is HAProxy's, and Traefik serves without; expected an inFlightReq among its middlewares");
+        }
+        if (!service.site().errorPages().isEmpty()) {
+            say.accept(
+                    ".error_pages",
+                    "are HAProxy's, and Traefik serves no files; expected an errors among its middlewares");
+        }
+        if (service.wire().proxyProtocol() != 0) {
+            say.accept(
+                    ".send_proxy",
+                    "Traefik speaks no PROXY protocol to http backends, so that they refuse it; expected builtin:haproxy-http, or backends that read X-Forwarded-For");
+        }
+        if (traefik.httpsEntryPoint().isEmpty()
+                && entrance.options().or(entrance::resolver).isPresent()) {
+            say.accept(
+                    ".https",
+                    "does not hold" + (entrance.options().isPresent() ? ", so that no visitor is served" : "")
+                            + "; expected traefik.https_entrypoint in watcher.yaml");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes {@code check:}, with the keys that all kinds of check share and those of each kind. */
+public final class CheckSchema {
+    public static final ScalarSchema<Duration> INTERVAL_FORM = Scalars.duration("50ms", "1d");
+    public static final ScalarSchema<Duration> TIMEOUT_FORM = Scalars.duration("1ms", "1m");
+
+    private static final Key<CheckKind> TYPE = Key.optional(
+            "type",
+            Scalars.word("a type of check", CheckKinds.ALL, CheckKind::word),
+            "The kind of check. Default: http for http services, tcp for tcp services.");
+    static final Key<Duration> INTERVAL = Key.optional(
+            "interval",
+            INTERVAL_FORM,
+            "The time from the start of a check to the start of the next. Default: health_checks.interval.");
+    static final Key<Duration> TIMEOUT = Key.optional(
+            "timeout",
+            TIMEOUT_FORM,
+            "The time for the whole check, looking up the name included. Default: health_checks.timeout.");
+    static final Key<String> ADDRESS = Key.optional(
+            "address", LimitedSchema.host(Scalars.HOST), "The host to check, if not the one that gets the traffic.");
+    static final Key<Integer> PORT =
+            Key.optional("port", Scalars.PORT, "The port to check, if not the one that gets the traffic.");
+    /** The keys that every kind of check has. */
+    static final List<Key<?>> COMMON = List.of(ADDRESS, PORT, INTERVAL, TIMEOUT);
+
+    private static final Schema<List<RawCheck>> PARTS = new ListSchema<>(
+            MappingSchema.of(
+                            "a mapping such as {type: tcp, port: 9000}",
+                            keys(ADDRESS, PORT, TIMEOUT),
+                            fields -> one(fields, Optional.empty()))
+                    .refusing(Map.of(
+                            "interval", "belongs to the whole check, beside all or any",
+                            "all", "cannot be inside all or any",
+                            "any", "cannot be inside all or any")),
+            1,
+            "a list of checks such as [{path: /_healthz}, {type: tcp, port: 9000}]");
+    private static final Key<List<RawCheck>> ALL = Key.optional(
+            "all",
+            PARTS,
+            "Up to 16 checks that must all pass. Each has this check's keys, except interval, and its own on top.");
+    private static final Key<List<RawCheck>> ANY =
+            Key.optional("any", PARTS, "Like all, but only one of the checks has to pass.");
+
+    public static final Schema<RawCheck> FORM = MappingSchema.of(
+            "a mapping such as {type: http, path: /_healthz}",
+            keys(ALL, ANY, ADDRESS, PORT, INTERVAL, TIMEOUT),
+            fields -> one(fields, parts(fields)));
+
+    private CheckSchema() {}
+
+    private static List<Key<?>> keys(Key<?>... common) {
+        return Stream.of(Stream.of(TYPE), CheckKinds.KEYS.stream(), Stream.of(common))
+                .<Key<?>>flatMap(keys -> keys)
+                .toList();
+    }
+
+    private static RawCheck one(Fields fields, Optional<RawCheck.Parts> parts) {
+        RawCheck check = new RawCheck(fields.get(TYPE), fields, parts);
+        check.kind().ifPresent(kind -> check.refuseUnfit(kind, fields.where().mistakes()));
+        return check;
+    }
+
+    private static Optional<RawCheck.Parts> parts(Fields fields) {
+        if (fields.has(ALL) && fields.has(ANY)) {
+            fields.error("both all and any, expected one of them");
+        }
+        return parts(fields, ALL, Check.Several.Mode.ALL).or(() -> parts(fields, ANY, Check.Several.Mode.ANY));
+    }
+
+    private static Optional<RawCheck.Parts> parts(Fields fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
+        List<RawCheck> written = fields.list(key);
+        if (written.size() > Check.Several.MOST) {
+            fields.error(key, "too many checks, expected at most " + Check.Several.MOST);
+        }
+        List<RawCheck> parts = written.stream().limit(Check.Several.MOST).toList();
+        return parts.isEmpty() ? Optional.empty() : Optional.of(new RawCheck.Parts(mode, parts));
+    }
+}

@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.util.List;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys of a gRPC check. */
+final class GrpcCheckSchema implements CheckKind {
+    private static final Key<String> SERVICE = Key.optional(
+            "grpc_service",
+            Scalars.matching(
+                    "a gRPC service",
+                    "a name such as shop.v1.Cart, at most 256 visible characters, or nothing",
+                    "[!-~]{0,256}"),
+            "",
+            "The service whose health is asked for. Default: the whole server.");
+
+    @Override
+    public String word() {
+        return "grpc";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(SERVICE, HttpCheckSchema.HOST, CheckTlsSchema.TLS);
+    }
+
+    @Override
+    public Check build(Check.Common common, Values own) {
+        return new Check.Grpc(common, own.value(SERVICE), own.get(HttpCheckSchema.HOST), own.get(CheckTlsSchema.TLS));
+    }
+}

@@ -1,0 +1,78 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.HttpVersion;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys of an HTTP check. */
+final class HttpCheckSchema implements CheckKind {
+    private static final Key<String> PATH = Key.optional(
+                    "path",
+                    // Allows the characters of RFC 3986, and none that a proxy's configuration would take for quoting
+                    // or a comment.
+                    Scalars.matching(
+                            "a request path",
+                            "a path such as /_healthz, at most 1024 characters of a URL",
+                            "/[A-Za-z0-9._~!$&'()*+,;=:@%/?-]{0,1023}"),
+                    "The path to ask for, with its query.")
+            .byDefault("/");
+    private static final Key<String> METHOD = Key.optional(
+            "method",
+            Scalars.matching("an HTTP method", "a word such as GET or HEAD", "[A-Z]{1,16}"),
+            "GET",
+            "The HTTP method.");
+    static final Key<String> HOST = Key.optional(
+            "host",
+            Scalars.HOST,
+            "The Host header and the name in TLS. Default: the service's name, or the host of the backend's url.");
+    private static final Key<Map<String, String>> HEADERS = Key.optional(
+            "headers", HeadersSchema.SENT_ONES, "More request headers, such as {Authorization: \"Bearer …\"}.");
+    private static final Key<Boolean> FOLLOW =
+            Scalars.flag("follow_redirects", false, "Follow redirects to other paths of the backend, five at most.");
+    private static final Key<HttpVersion> VERSION = Key.optional(
+                    "http_version",
+                    Scalars.word("a version of HTTP", List.of(HttpVersion.values()), HttpVersion::word),
+                    "The version of HTTP. 2 without TLS is spoken at once, without an upgrade.")
+            .byDefault(HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_1.word());
+
+    @Override
+    public String word() {
+        return "http";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(PATH, METHOD, HOST, HEADERS, FOLLOW, ExpectSchema.KEY, VERSION, CheckTlsSchema.TLS);
+    }
+
+    @Override
+    public boolean takes(Key<?> key, Object value) {
+        return CheckKind.super.takes(key, value)
+                && !(value instanceof ExpectSchema.Expected expected
+                        && expected.http().isEmpty());
+    }
+
+    @Override
+    public Check build(Check.Common common, Values own) {
+        boolean isWritten =
+                Stream.of(PATH, METHOD, HEADERS, FOLLOW, ExpectSchema.KEY).anyMatch(own::has);
+        return new Check.Http(
+                common,
+                new Check.Http.Request(
+                        own.value(METHOD),
+                        own.value(PATH),
+                        own.get(HOST),
+                        own.get(HEADERS).orElse(Map.of()),
+                        own.value(FOLLOW)),
+                ExpectSchema.overHttp(own, isWritten ? StatusRanges.DEFAULT : StatusRanges.ANY_ANSWER),
+                own.get(CheckTlsSchema.TLS),
+                own.value(VERSION));
+    }
+}

@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.secret.Login;
+
+/** Describes the keys of a Redis check. */
+public final class RedisCheckSchema implements CheckKind {
+    public static final ScalarSchema<String> USER_NAME =
+            Scalars.matching("a user's name", "1 to 128 visible characters", "[\\x21-\\x7e]{1,128}");
+    public static final ScalarSchema<Duration> LAG = Scalars.duration("1s", "1d");
+    private static final Key<Check.Redis.Role> ROLE = Key.optional(
+            "role",
+            Scalars.word("a role", List.of(Check.Redis.Role.PRIMARY, Check.Redis.Role.REPLICA), Check.Redis.Role::word),
+            "What the Redis must be. A replica's link to its primary must be up. Default: either.");
+    private static final Key<Duration> MAX_LAG =
+            Key.optional("max_lag", LAG, "How long a replica may have heard nothing from its primary.");
+    private static final Key<String> USER = Key.optional("user", USER_NAME, "The ACL user. Default: the default user.");
+    private static final Key<Path> PASSWORD_FILE = FilePaths.limited(
+            "password_file",
+            "File with the password in its first line. Read again every 10 s, and when it is refused.");
+
+    @Override
+    public String word() {
+        return "redis";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(ROLE, MAX_LAG, USER, PASSWORD_FILE, CheckTlsSchema.TLS);
+    }
+
+    @Override
+    public void verify(Values own, Mistakes mistakes) {
+        if (own.get(PASSWORD_FILE).isEmpty()) {
+            own.located(USER)
+                    .ifPresent(
+                            user -> mistakes.add(user, "a user without a password, expected password_file beside it"));
+        }
+    }
+
+    @Override
+    public Check build(Check.Common common, Values own) {
+        return new Check.Redis(
+                common,
+                own.get(ROLE),
+                own.get(MAX_LAG),
+                own.get(PASSWORD_FILE).map(file -> new Login(own.get(USER), file)),
+                own.get(CheckTlsSchema.TLS));
+    }
+}

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.util.List;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys of a TCP check. */
+final class TcpCheckSchema implements CheckKind {
+    private static final Key<EscapedBytes> SEND = Key.optional(
+            "send",
+            ScalarSchema.text(
+                            "a text to send",
+                            ExpectSchema.BYTES,
+                            EscapedBytes::parse,
+                            schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MOST))
+                    // Error messages never quote the text to send, because users put passwords into it.
+                    .neverShown(),
+            "What to send first, with \\r, \\n, \\t and \\xHH. Without expect, any answer passes.");
+
+    @Override
+    public String word() {
+        return "tcp";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(SEND, ExpectSchema.KEY, CheckTlsSchema.TLS);
+    }
+
+    @Override
+    public boolean takes(Key<?> key, Object value) {
+        return CheckKind.super.takes(key, value)
+                && !(value instanceof ExpectSchema.Expected expected
+                        && expected.tcp().isEmpty());
+    }
+
+    @Override
+    public Check build(Check.Common common, Values own) {
+        return new Check.Tcp(
+                common,
+                own.get(SEND),
+                own.get(ExpectSchema.KEY).flatMap(ExpectSchema.Expected::tcp),
+                own.get(CheckTlsSchema.TLS));
+    }
+}

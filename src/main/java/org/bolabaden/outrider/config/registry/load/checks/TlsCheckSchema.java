@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.config.registry.load.checks;
+
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys of a check of a TLS handshake. */
+final class TlsCheckSchema implements CheckKind {
+    private static final Key<Duration> MIN_VALIDITY = Key.optional(
+            "min_validity",
+            Scalars.duration("0s", "365d"),
+            Duration.ZERO,
+            "How much longer the certificate must be valid.");
+
+    @Override
+    public String word() {
+        return "tls";
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(MIN_VALIDITY, CheckTlsSchema.TLS);
+    }
+
+    @Override
+    public void verify(Values own, Mistakes mistakes) {
+        own.located(CheckTlsSchema.TLS)
+                .filter(tls -> !tls.value().wanted())
+                .ifPresent(off -> mistakes.add(off, "a check of type tls cannot go without, expected true or how"));
+    }
+
+    @Override
+    public Check build(Check.Common common, Values own) {
+        return new Check.Tls(common, own.value(MIN_VALIDITY), own.get(CheckTlsSchema.TLS));
+    }
+}

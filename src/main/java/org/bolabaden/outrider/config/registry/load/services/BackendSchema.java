@@ -1,0 +1,136 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.Yaml;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+
+/** Describes an entry of {@code backends:}. */
+public final class BackendSchema {
+    private static final Pattern URL_TEXT = Pattern.compile(
+            "(?i:(https?))://(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\x{80}-\\x{10ffff}-]+)(?::([0-9]{1,5}))?/?");
+
+    /** A URL that is nothing but scheme, host and port; the host may have underscores, as Docker's names do. */
+    public static final ScalarSchema<URI> URL_FORM = urlOf("a backend");
+
+    private static final Key<String> HOST = Key.optional("host", Scalars.HOST, "The node, or any other host.");
+    private static final Key<Integer> PORT = Key.optional("port", Scalars.PORT, "The port on that host.");
+    private static final Key<URI> URL = Key.optional(
+            "url",
+            URL_FORM,
+            "Instead of host and port: the service behind another proxy, such as https://www.node2.example.org.");
+    private static final Key<Integer> WEIGHT = Key.optional(
+            "weight",
+            Scalars.wholeNumber("a weight", 0, Weight.MAX),
+            Weight.DEFAULT.value(),
+            "Its share of the traffic. 0: no new sessions.");
+
+    private static final MappingSchema<RawBackend> IN_FULL = MappingSchema.checked(
+                    "a mapping such as {host: node1.example.org, port: 8080}",
+                    List.of(HOST, PORT, URL, WEIGHT),
+                    BackendSchema::build)
+            .eitherOf(List.of(List.of(HOST, PORT), List.of(URL)));
+    private static final ScalarSchema<RawBackend> IN_A_WORD = ScalarSchema.text(
+            "a backend",
+            "host:port such as node1.example.org:8080, or a URL",
+            BackendSchema::word,
+            schema -> schema.put(
+                    "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+):[0-9]{1,5}$|^[Hh][Tt][Tt][Pp][Ss]?://.+$"));
+
+    static final Schema<RawBackend> FORM = new EitherSchema<>(IN_A_WORD, IN_FULL.preparedBy(BackendSchema::split));
+
+    private BackendSchema() {}
+
+    /** A backend's address and weight as they are written, before its node is resolved. */
+    record RawBackend(Endpoint endpoint, Weight weight, Optional<URI> url) {}
+
+    private static Optional<RawBackend> word(String text) {
+        return URL_FORM.parse(text)
+                .map(url -> new RawBackend(Endpoint.of(url), Weight.DEFAULT, Optional.of(url)))
+                .or(() -> Scalars.ENDPOINT
+                        .parse(text)
+                        .filter(at -> Scalars.HOST.parse(at.host()).isPresent()
+                                && Scalars.PORT.parse(String.valueOf(at.port())).isPresent())
+                        .map(at -> new RawBackend(at, Weight.DEFAULT, Optional.empty())));
+    }
+
+    /**
+     * Splits {@code host: node1:8080} into host and port if there is no {@code port} key, since HAProxy and Compose
+     * write addresses that way.
+     */
+    private static Yaml.Mapping split(Yaml.Mapping written) {
+        Optional<Yaml.Entry> host = written.find(HOST.name());
+        if (written.find(PORT.name()).isPresent()
+                || host.isEmpty()
+                || !(host.get().value() instanceof Yaml.Scalar text)
+                || Scalars.HOST.parse(text.text()).isPresent()) {
+            return written;
+        }
+        return Scalars.ENDPOINT
+                .parse(text.text())
+                .map(at -> {
+                    List<Yaml.Entry> entries = new ArrayList<>(written.entries());
+                    entries.remove(host.get());
+                    entries.add(entry(HOST, text.place(), at.host()));
+                    entries.add(entry(PORT, text.place(), String.valueOf(at.port())));
+                    return new Yaml.Mapping(written.place(), entries);
+                })
+                .orElse(written);
+    }
+
+    private static Yaml.Entry entry(Key<?> key, SourcePosition place, String value) {
+        return new Yaml.Entry(
+                new Yaml.Scalar(place, key.name(), Yaml.Scalar.Type.TEXT),
+                new Yaml.Scalar(place, value, Yaml.Scalar.Type.ANY));
+    }
+
+    /** Returns the schema of a URL that has only a scheme, a host and optionally a port. */
+    static ScalarSchema<URI> urlOf(String noun) {
+        return ScalarSchema.text(
+                "a URL of " + noun,
+                "http:// or https:// with a host and perhaps a port, without user, path, query or fragment",
+                BackendSchema::url,
+                schema -> schema.put(
+                        "pattern",
+                        "^[Hh][Tt][Tt][Pp][Ss]?://(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\u0080-\\uffff-]+)(:[0-9]{1,5})?/?$"));
+    }
+
+    private static Optional<RawBackend> build(Fields fields) {
+        Weight weight = new Weight(fields.value(WEIGHT));
+        Optional<URI> url = fields.get(URL);
+        Optional<Endpoint> direct =
+                fields.get(HOST).flatMap(host -> fields.get(PORT).map(port -> new Endpoint(host, port)));
+        return direct.or(() -> url.map(Endpoint::of)).map(at -> new RawBackend(at, weight, url));
+    }
+
+    private static Optional<URI> url(String text) {
+        Matcher matcher = URL_TEXT.matcher(text);
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        String written = matcher.group(2);
+        Optional<String> host = written.startsWith("[") ? Optional.of(written) : HostName.parse(written);
+        if (host.isEmpty()) {
+            return Optional.empty();
+        }
+        URI url = URI.create(matcher.group(1).toLowerCase(Locale.ROOT) + "://" + host.get()
+                + (matcher.group(3) == null ? "" : ":" + Integer.parseInt(matcher.group(3))));
+        Endpoint.of(url);
+        return Optional.of(url);
+    }
+}

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
+final class DependencyCheck {
+    private final Map<ServiceName, List<Located<ServiceName>>> parents = new LinkedHashMap<>();
+    private final Mistakes mistakes;
+
+    private DependencyCheck(List<RawService> services, Mistakes mistakes) {
+        this.mistakes = mistakes;
+        services.forEach(service ->
+                parents.putIfAbsent(service.name().value(), service.keys().list(ServiceSchema.DEPENDS_ON)));
+    }
+
+    static void check(List<RawService> services, Mistakes mistakes) {
+        DependencyCheck dependencies = new DependencyCheck(services, mistakes);
+        dependencies.parents.forEach(dependencies::checkNames);
+        dependencies.checkCycles();
+    }
+
+    private void checkNames(ServiceName service, List<Located<ServiceName>> named) {
+        UniqueNames once = new UniqueNames("duplicate dependency", mistakes);
+        for (Located<ServiceName> parent : named) {
+            if (parent.value().equals(service)) {
+                mistakes.add(
+                        parent, QuotableText.name(service.value()) + " depends on itself, expected another service");
+            } else if (!parents.containsKey(parent.value())) {
+                List<String> known =
+                        parents.keySet().stream().map(ServiceName::value).toList();
+                String remedy = NearestName.of(parent.value().value(), known)
+                        .map(near -> "did you mean '" + near + "'?")
+                        .orElse("expected the name of a service");
+                mistakes.add(
+                        parent, "no service " + QuotableText.name(parent.value().value()) + ", " + remedy);
+            } else {
+                once.claim(parent.value(), parent);
+            }
+        }
+    }
+
+    /**
+     * Searches for cycles depth first, without recursion, because a chain may be as long as the registry. Each
+     * dependency that closes a cycle is reported once.
+     */
+    private void checkCycles() {
+        Set<ServiceName> done = new HashSet<>();
+        for (ServiceName root : parents.keySet()) {
+            Deque<ServiceName> path = new ArrayDeque<>();
+            Map<ServiceName, Iterator<Located<ServiceName>>> open = new HashMap<>();
+            enter(root, path, open, done);
+            while (!path.isEmpty()) {
+                ServiceName here = path.getLast();
+                Iterator<Located<ServiceName>> left =
+                        open.getOrDefault(here, List.<Located<ServiceName>>of().iterator());
+                if (!left.hasNext()) {
+                    path.removeLast();
+                    open.remove(here);
+                    done.add(here);
+                    continue;
+                }
+                Located<ServiceName> parent = left.next();
+                if (open.containsKey(parent.value()) && !parent.value().equals(here)) {
+                    mistakes.add(
+                            parent,
+                            "the services depend on each other: " + cycle(path, parent.value())
+                                    + ", expected no cycle");
+                } else {
+                    enter(parent.value(), path, open, done);
+                }
+            }
+        }
+    }
+
+    private void enter(
+            ServiceName service,
+            Deque<ServiceName> path,
+            Map<ServiceName, Iterator<Located<ServiceName>>> open,
+            Set<ServiceName> done) {
+        List<Located<ServiceName>> named = parents.get(service);
+        if (named != null && !done.contains(service) && !open.containsKey(service)) {
+            path.addLast(service);
+            open.put(service, named.iterator());
+        }
+    }
+
+    private static String cycle(Deque<ServiceName> path, ServiceName back) {
+        List<String> names = new ArrayList<>(path.stream()
+                .dropWhile(name -> !name.equals(back))
+                .map(name -> QuotableText.part(name.value()))
+                .toList());
+        names.add(QuotableText.part(back.value()));
+        return String.join(" → ", names);
+    }
+}

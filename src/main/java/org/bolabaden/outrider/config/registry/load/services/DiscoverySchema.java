@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Describes {@code discovery:} in watcher.yaml and in services.yaml. */
+public final class DiscoverySchema {
+    private static final Key<URI> TRAEFIK = Key.optional(
+            "traefik",
+            BackendSchema.urlOf("Traefik's API"),
+            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080, else through the entry point for visitors.");
+    private static final Key<URI> EDGE = Key.optional(
+            "edge",
+            BackendSchema.urlOf("this node's Traefik"),
+            "Where the other nodes reach this node's Traefik. Default: https:// and this node's address in `nodes`.");
+    private static final Key<Path> CA_FILE = Key.optional(
+            "ca_file",
+            FilePaths.PLAIN_FORM,
+            "PEM file with the CAs that signed the nodes' certificates. Default: the system's.");
+
+    private static final Key<Path> DOCKER = Key.optional(
+            "docker",
+            ScalarSchema.text(
+                    "Docker's socket",
+                    "unix:///run/docker.sock, or such a path",
+                    DiscoverySchema::socket,
+                    schema -> schema.put("pattern", "^(unix://)?/.+$")),
+            "Docker's socket, for containers with labels of Outrider's own. Default: Docker is not asked.");
+
+    private static final Key<Endpoint> HOP_BIND = Key.optional(
+            "hop_bind",
+            Scalars.ENDPOINT,
+            "Where HAProxy listens for this node's Traefik, to pass requests on with the visitor's address. A Traefik in a"
+                    + " bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
+
+    /** The schema of {@code discovery:} in watcher.yaml. */
+    public static final Schema<DiscoverySettings> OF_NODE = MappingSchema.of(
+            "a mapping such as {traefik: \"http://127.0.0.1:8080\"}, or {}",
+            List.of(TRAEFIK, EDGE, CA_FILE, DOCKER, HOP_BIND),
+            fields -> new DiscoverySettings(
+                    fields.get(TRAEFIK),
+                    fields.get(EDGE),
+                    fields.get(CA_FILE),
+                    fields.get(DOCKER),
+                    fields.get(HOP_BIND).orElse(DiscoverySettings.USUAL_HOP_BIND)));
+
+    private static final Key<List<String>> NAMES = Key.optional(
+            "names",
+            new ListSchema<>(
+                    Scalars.matching(
+                            "a pattern of host names",
+                            "a host name, perhaps with *, and with ! before it for names that are each node's own",
+                            "!?[A-Za-z0-9*_.-]{1,253}"),
+                    0,
+                    "a list such as [\"*.example.org\", \"!dozzle.example.org\"]"),
+            "Which host names of containers' labels all nodes serve; those with `!` stay each node's own. Default:"
+                    + " all.");
+
+    private static final Key<List<String>> HARMLESS = Key.optional(
+            "harmless",
+            new ListSchema<>(
+                    Scalars.matching("a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
+                    0,
+                    "a list such as [bans@file]"),
+            "Middlewares that let in the same visitors whatever address they see. Routes with them are shared on the hop by"
+                    + " headers too. A name without @ stands for every provider's.");
+
+    /** What services.yaml says under {@code discovery:}. */
+    record Written(List<String> names, List<String> harmless) {
+        static final Written NOTHING = new Written(List.of(), List.of());
+    }
+
+    /** The schema of {@code discovery:} in services.yaml. */
+    static final Schema<Written> OF_REGISTRY = MappingSchema.of(
+            "a mapping such as {names: [\"!dozzle.example.org\"]}",
+            List.of(NAMES, HARMLESS),
+            fields -> new Written(fields.list(NAMES), fields.list(HARMLESS)));
+
+    private DiscoverySchema() {}
+
+    private static Optional<Path> socket(String text) {
+        return Optional.of(text.replaceFirst("^unix://", ""))
+                .filter(path -> path.matches("/[A-Za-z0-9/._+@:,=-]{1,1023}"))
+                .map(Path::of);
+    }
+}

@@ -1,0 +1,84 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Describes the keys of a tcp service about its primary: how the primary is determined, and whether the replicas form a
+ * read pool.
+ */
+final class PrimarySchema {
+    static final Key<Values> SENTINEL = Key.optional(
+            "sentinel",
+            SentinelSchema.FORM,
+            "The Redis Sentinels that decide which backend is the primary. It alone gets sessions.");
+    static final Key<Choice> PRIMARY = Key.optional(
+            "primary",
+            ScalarSchema.text(
+                    "a primary",
+                    "role, or the host or host:port of a backend",
+                    PrimarySchema::choice,
+                    schema -> schema.put(
+                            "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+)(:[0-9]{1,5})?$|^[0-9A-Fa-f:.]+$")),
+            "Without Sentinel: the host of the primary, or role for the backend that answers ROLE with master.");
+    static final Key<Integer> PORT =
+            Key.required("port", Scalars.PORT, "The port that HAProxy binds for it on every node.");
+    static final Key<Duration> MAX_LAG = Key.optional(
+            "max_lag",
+            RedisCheckSchema.LAG,
+            "How long a replica may have heard nothing from its primary. Default: no limit while its link is up. Less than 10 s needs a shorter repl-ping-replica-period.");
+    static final Key<Values> READ_POOL = Key.optional(
+            "read_pool",
+            MappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), fields -> fields),
+            "A second service, NAME-ro, with the replicas. While none is up, the primary answers.");
+
+    private PrimarySchema() {}
+
+    /**
+     * The value of {@code primary:}, which names a backend or is {@link #ROLE}.
+     *
+     * @param host the host as it is written
+     * @param port empty if the host alone identifies the backend
+     */
+    record Choice(String host, Optional<Integer> port) {
+        /** The primary is the backend that answers {@code ROLE} with master. */
+        static final Choice ROLE = new Choice("role", Optional.empty());
+
+        boolean names(Endpoint backend) {
+            return NodeLookup.lower(host).equals(NodeLookup.lower(backend.host()))
+                    && port.map(wanted -> wanted == backend.port()).orElse(true);
+        }
+
+        @Override
+        public String toString() {
+            return port.map(known -> new Endpoint(host, known).toString()).orElse(host);
+        }
+    }
+
+    /** Reports keys about the primary that do not go together. */
+    static void verify(Fields fields) {
+        if (fields.has(SENTINEL) && fields.has(PRIMARY)) {
+            fields.error("both sentinel and primary, expected one of them");
+        }
+        if (!fields.has(SENTINEL) && !fields.has(PRIMARY)) {
+            fields.error(READ_POOL, "replicas of what, expected sentinel or primary beside it");
+        }
+    }
+
+    private static Optional<Choice> choice(String text) {
+        return HostName.isValid(text)
+                ? Optional.of(new Choice(text, Optional.empty()))
+                : Scalars.ENDPOINT.parse(text).map(at -> new Choice(at.host(), Optional.of(at.port())));
+    }
+}

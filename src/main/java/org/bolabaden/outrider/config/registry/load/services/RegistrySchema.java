@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
+import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
+import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.TableSchema;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes services.yaml, and the files that it includes. */
+public final class RegistrySchema {
+    private static final ScalarSchema<Integer> FORMAT = Scalars.wholeNumber("a version of this format", 1, 1);
+    private static final Key<Integer> VERSION = Key.optional("version", FORMAT, "The version of the format: 1.");
+    public static final Key<List<Located<String>>> INCLUDE = Key.optional(
+            "include",
+            new ListSchema<>(
+                    IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
+            "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
+    static final Key<String> ADDRESS =
+            Key.optional("address", LimitedSchema.host(Scalars.HOST), "Where the node is reached, if not by its name.");
+    static final Key<List<TableSchema.Row<String, Values>>> NODES = Key.optional(
+            "nodes",
+            new TableSchema<>(
+                    Scalars.HOST,
+                    MappingSchema.of(
+                            "a mapping such as {address: 10.8.0.1}, or {}",
+                            List.of(ADDRESS, MaintenanceSchema.KEY),
+                            fields -> fields),
+                    "a mapping of nodes"),
+            "The nodes: their names and addresses.");
+
+    private static final Key<RawCheck> CHECK =
+            Key.optional("check", CheckSchema.FORM, "The keys that every check inherits.");
+    private static final Schema<RawCheck> OF_SECTION = MappingSchema.of(
+            "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(RawCheck.NOTHING));
+    private static final Key<RawCheck> OF_HTTP =
+            Key.optional("http", OF_SECTION, "What http services inherit. Goes before the general defaults.");
+    private static final Key<RawCheck> OF_TCP =
+            Key.optional("tcp", OF_SECTION, "What tcp services inherit. Goes before the general defaults.");
+    static final Key<Values> DEFAULTS = Key.optional(
+            "defaults",
+            MappingSchema.of("a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
+            "What all services inherit.");
+    static final Key<Boolean> ALLOW_SHRINK = Scalars.flag(
+            "allow_shrink",
+            false,
+            "Accept that more than half of the services or backends are gone. Without it such a change needs confirmation.");
+    static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
+            "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services that containers' labels bring.");
+    private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
+            "http",
+            new TableSchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
+            "Services that visitors reach by host name.");
+    private static final Key<List<TableSchema.Row<String, Values>>> TCP = Key.optional(
+            "tcp",
+            new TableSchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),
+            "Services that clients reach by port.");
+
+    private static final String NO_UDP =
+            "is out of scope, as HAProxy passes no UDP on, expected udp routers in a file of Traefik's own, or a DNS record for each node that has the service";
+
+    /** The schema of services.yaml itself. */
+    public static final MappingSchema<RawRegistry> ROOT = MappingSchema.checked(
+                    "a file that begins with version: 1",
+                    List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
+                    RegistrySchema::build)
+            .refusing(Map.of("udp", NO_UDP));
+
+    /** The schema of a file that services.yaml includes. */
+    public static final MappingSchema<RawRegistry> INCLUDED = MappingSchema.checked(
+                    "a mapping with http, tcp, nodes or include",
+                    List.of(VERSION, INCLUDE, NODES, HTTP, TCP),
+                    RegistrySchema::build)
+            .refusing(Map.of(
+                    "udp",
+                    NO_UDP,
+                    "defaults",
+                    "is not allowed in an included file, expected it in the first file alone",
+                    "discovery",
+                    "is not allowed in an included file, expected it in the first file alone",
+                    "allow_shrink",
+                    "is not allowed in an included file, expected it in the first file alone"));
+
+    // The suffix that makes a read pool's name from the name of its service.
+    private static final String ENDING = "-ro";
+
+    private RegistrySchema() {}
+
+    /** What the checks of a section's services inherit. */
+    static RawCheck inherited(Values defaults, Section section) {
+        Key<RawCheck> own =
+                switch (section) {
+                    case HTTP -> OF_HTTP;
+                    case TCP -> OF_TCP;
+                };
+        return defaults.get(CHECK)
+                .orElse(RawCheck.NOTHING)
+                .under(defaults.get(own).orElse(RawCheck.NOTHING));
+    }
+
+    private static Optional<RawRegistry> build(Fields fields) {
+        List<RawService> services = new ArrayList<>();
+        fields.list(HTTP).forEach(row -> services.add(service(Section.HTTP, row)));
+        fields.list(TCP).forEach(row -> {
+            RawService service = service(Section.TCP, row);
+            services.add(service);
+            row.value()
+                    .located(PrimarySchema.READ_POOL)
+                    .flatMap(pool -> readPool(service, pool, fields.where().mistakes()))
+                    .ifPresent(services::add);
+        });
+        return Optional.of(new RawRegistry(fields, List.copyOf(services)));
+    }
+
+    private static RawService service(Section section, TableSchema.Row<String, Values> row) {
+        Located<String> name = row.name();
+        // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
+        // is named after an example host that matches it.
+        Values keys = name.value().contains("*")
+                ? Values.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
+                        .under(row.value())
+                : row.value().detached();
+        return new RawService(
+                new Located<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
+                section,
+                row.value().located(ServiceSchema.PORT),
+                keys,
+                Optional.empty());
+    }
+
+    private static Optional<RawService> readPool(RawService service, Located<Values> pool, Mistakes mistakes) {
+        ServiceName primary = service.name().value();
+        String name = primary.value() + ENDING;
+        if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
+            mistakes.add(
+                    pool,
+                    "the service's name is too long for one, expected at most "
+                            + (ServiceSchema.LONGEST_NAME - ENDING.length()) + " characters");
+            return Optional.empty();
+        }
+        return Optional.of(new RawService(
+                new Located<>(new ServiceName(name), pool.place(), pool.path()),
+                Section.TCP,
+                pool.value().located(PrimarySchema.PORT),
+                service.keys(),
+                Optional.of(new RawService.ReadsOf(primary, pool.value().get(PrimarySchema.MAX_LAG)))));
+    }
+}

@@ -1,0 +1,139 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.SentinelSettings;
+import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
+import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.CheckTls;
+
+/** Describes {@code sentinel:} of a tcp service. */
+final class SentinelSchema {
+    private static final Key<String> MASTER = Key.required(
+            "master",
+            Scalars.matching(
+                    "the name of a Sentinel master", "letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,128}"),
+            "What the sentinels call the primary.");
+    private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
+            "sentinels",
+            new ListSchema<>(
+                    new LimitedSchema<>(Scalars.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
+                            .located(),
+                    1,
+                    "a list such as [\"node1:26379\", \"node2:26379\", \"node3:26379\"]"),
+            "All sentinels. A majority of them must agree.");
+    private static final Key<String> USER = Key.optional(
+            "user",
+            RedisCheckSchema.USER_NAME,
+            "The ACL user for Redis, and for the sentinels unless they have a login of their own. Default: the default"
+                    + " user.");
+    private static final Key<Path> PASSWORD_FILE = FilePaths.limited(
+            "password-file",
+            "File with the password for Redis in its first line, and for the sentinels unless they have one of their"
+                    + " own.");
+    private static final Key<String> SENTINEL_USER = Key.optional(
+            "sentinel-user",
+            RedisCheckSchema.USER_NAME,
+            "The ACL user for the sentinels. Default: user, or with sentinel-password-file the default user.");
+    private static final Key<Path> SENTINEL_PASSWORD_FILE = FilePaths.limited(
+            "sentinel-password-file",
+            "File with the password for the sentinels in its first line. Default: password-file.");
+    private static final Key<CheckTls> TLS = Key.optional(
+                    "tls", CheckTlsSchema.FORM, "Use TLS to Redis, and how. Certificates are always verified.")
+            .byDefault(CheckTls.OFF, BooleanNode.FALSE);
+    private static final Key<CheckTls> SENTINEL_TLS =
+            Key.optional("sentinel-tls", CheckTlsSchema.FORM, "The same for the sentinels. Default: as tls.");
+    private static final Key<Duration> ISOLATION = Key.optional(
+            "isolation",
+            Scalars.duration("1s", "1d"),
+            "Take the primary out when no majority of the sentinels has answered for so long. Default: never. See"
+                    + " docs/reference/services.md#redis first.");
+
+    static final MappingSchema<Values> FORM = MappingSchema.checked(
+            "a mapping with master and sentinels",
+            List.of(
+                    MASTER,
+                    SENTINELS,
+                    USER,
+                    PASSWORD_FILE,
+                    SENTINEL_USER,
+                    SENTINEL_PASSWORD_FILE,
+                    TLS,
+                    SENTINEL_TLS,
+                    ISOLATION),
+            SentinelSchema::verified);
+
+    private SentinelSchema() {}
+
+    private static Optional<Values> verified(Fields fields) {
+        if (!fields.has(PASSWORD_FILE)) {
+            refuseUser(USER, "password-file", fields);
+            if (!fields.has(SENTINEL_PASSWORD_FILE)) {
+                refuseUser(SENTINEL_USER, "sentinel-password-file or password-file", fields);
+            }
+        }
+        boolean complete =
+                fields.get(MASTER).isPresent() && !fields.list(SENTINELS).isEmpty();
+        return complete ? Optional.of(fields) : Optional.empty();
+    }
+
+    private static void refuseUser(Key<String> user, String missing, Fields fields) {
+        if (fields.get(user).isPresent()) {
+            fields.error(user, "a user without a password, expected " + missing + " beside it");
+        }
+    }
+
+    /** Builds the Sentinel settings, once the addresses of the nodes are known. */
+    static SentinelSettings resolve(Values written, NodeLookup nodes, Mistakes mistakes) {
+        Optional<String> own = written.get(SENTINEL_USER);
+        Optional<Login> redis = written.get(PASSWORD_FILE).map(file -> new Login(written.get(USER), file));
+        // If the Sentinels have their own password, it is unlikely to belong to the Redis user, so that user is not
+        // inherited.
+        Optional<Login> login = written.get(SENTINEL_PASSWORD_FILE)
+                .map(file -> new Login(own, file))
+                .or(() -> redis.map(both -> new Login(own.or(both::user), both.passwordFile())));
+        CheckTls tls = written.value(TLS);
+        return new SentinelSettings(
+                written.value(MASTER),
+                reached(written.value(SENTINELS), nodes, mistakes),
+                redis,
+                login,
+                tls,
+                written.get(SENTINEL_TLS).orElse(tls),
+                written.get(ISOLATION));
+    }
+
+    /**
+     * Resolves the Sentinels' addresses and reports duplicates. A Sentinel listed twice, even under two names, would
+     * count twice in every majority.
+     */
+    private static List<Endpoint> reached(List<Located<Endpoint>> sentinels, NodeLookup nodes, Mistakes mistakes) {
+        UniqueNames once = new UniqueNames("duplicate sentinel", mistakes);
+        List<Endpoint> reached = new ArrayList<>();
+        for (Located<Endpoint> written : sentinels) {
+            Endpoint at = written.value();
+            Endpoint target = new Endpoint(nodes.addressOf(at.host()), at.port());
+            once.claim(new Endpoint(NodeLookup.lower(target.host()), target.port()), written);
+            reached.add(target);
+        }
+        return reached;
+    }
+}

@@ -1,0 +1,184 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.CachePolicy;
+import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
+import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
+import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
+import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys under a service's name, in both the http and the tcp section. */
+final class ServiceSchema {
+
+    /** How many characters a tcp service's name may have. */
+    static final int LONGEST_NAME = 253;
+
+    static final ScalarSchema<String> TCP_NAME = Scalars.matching(
+            "the name of a tcp service",
+            "1 to " + LONGEST_NAME + " letters, digits, dots, hyphens or underscores",
+            "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
+
+    private static final Schema<List<Located<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
+            new LimitedSchema<>(
+                            BackendSchema.FORM,
+                            (limits, backend) ->
+                                    limits.ofHost(backend.endpoint().host()))
+                    .located(),
+            1,
+            "a list of at least one backend");
+    static final Key<List<Located<RawBackend>>> BACKENDS = Key.optional(
+            "backends",
+            SOME_BACKENDS,
+            "Where the service runs. Backends on this node serve first. Required, except with haproxy.follow.");
+    private static final Key<List<Located<RawBackend>>> HTTP_BACKENDS = Key.optional(
+            "backends",
+            SOME_BACKENDS,
+            "Where the service runs. Default: where [labels](labels.md) say; the service may then have only check, balance, maintenance and nodes.");
+    static final Key<List<Located<String>>> NODES = Key.optional(
+            "nodes",
+            new ListSchema<>(Scalars.HOST.located(), 1, "a list of nodes"),
+            "For a service without backends: the only nodes whose containers may serve it.");
+    static final Key<Balance> BALANCE = Key.optional(
+                    "balance", Scalars.word("a balance", Balance.class), "How new requests or sessions are spread.")
+            .byDefault(Balance.ROUNDROBIN, Balance.ROUNDROBIN.key());
+    static final Key<RawCheck> CHECK =
+            Key.optional("check", CheckSchema.FORM, "How the backends are checked. What is left out is inherited.");
+    static final Key<List<Located<String>>> ALIASES = Key.optional(
+            "aliases",
+            new ListSchema<>(SiteSchema.HOST.located(), 0, "a list of host names"),
+            "More host names of the service.");
+    static final Key<CachePolicy> CACHE = Key.optional(
+            "cache",
+            ScalarSchema.text(
+                    "a cache policy",
+                    "static or all and a duration from 1s to 365d, such as \"static, 10m\"",
+                    ServiceSchema::cache,
+                    schema -> schema.put(
+                            "pattern", "^((static|all) *, *)?([0-9]{1,9}(ms|s|m|h|d))+( *, *(static|all))?$")),
+            "What HAProxy, CDNs and browsers may cache, and for how long: \"static, 10m\" (images, styles, scripts, fonts) or \"all, 10m\" (on HAProxy all that the answer does not forbid, on Traefik as static).");
+    static final Key<List<String>> MIDDLEWARES = Key.optional(
+            "middlewares",
+            new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
+            "Traefik middlewares that each request passes first, such as a login: [auth@file]. []: none is needed.");
+    static final Key<Integer> PORT =
+            Key.optional("port", Scalars.PORT, "The port that HAProxy binds on every node. Required with backends.");
+    static final Key<Boolean> IGNORE =
+            Scalars.flag("ignore", false, "With haproxy.follow: leave HAProxy's backend of this name alone.");
+    static final Key<Boolean> STANDBYS = Key.optional(
+            "standbys",
+            IGNORE.form(),
+            "The check chooses by role, so a backend that answers it with no is a [standby](services.md#standbys). Default: as the check suggests.");
+
+    static final Key<List<Located<ServiceName>>> DEPENDS_ON = Key.optional(
+            "depends_on",
+            new ListSchema<>(TCP_NAME.map(ServiceName::new).located(), 0, "a list of services"),
+            "Services that this one needs. While one of them is down, warnings about this one are muted.");
+
+    static final MappingSchema<Values> HTTP = MappingSchema.<Values>checked(
+                    "a mapping with backends",
+                    with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
+                    ServiceSchema::http)
+            .refusing(
+                    Map.of(
+                            "port",
+                            "belongs to tcp services, an http service is found by its host name",
+                            "sentinel",
+                            "belongs to tcp services",
+                            "primary",
+                            "belongs to tcp services",
+                            "read_pool",
+                            "belongs to tcp services",
+                            "accept_proxy",
+                            "holds for all http services of a node, expected it under haproxy in watcher.yaml, or proxyProtocol at Traefik's entry point"));
+
+    static final MappingSchema<Values> TCP = MappingSchema.<Values>checked(
+                    "a mapping with port and backends",
+                    with(
+                            SiteSchema.OF_TCP,
+                            BACKENDS,
+                            PORT,
+                            PrimarySchema.SENTINEL,
+                            PrimarySchema.PRIMARY,
+                            PrimarySchema.READ_POOL),
+                    fields -> {
+                        if (fields.has(BACKENDS) && !fields.has(PORT)) {
+                            fields.error(
+                                    "'port' is missing, expected " + PORT.form().expected());
+                        }
+                        PrimarySchema.verify(fields);
+                        return Optional.of(fields);
+                    })
+            .refusing(Map.of(
+                    "aliases",
+                    "belongs to http services, a tcp service is found by its port",
+                    "cache",
+                    "belongs to http services",
+                    "hosts",
+                    "belongs to http services, expected sni",
+                    "middlewares",
+                    "belongs to http services"));
+
+    private ServiceSchema() {}
+
+    private static List<Key<?>> with(List<Key<?>> site, Key<?> backends, Key<?>... own) {
+        return Stream.<List<Key<?>>>of(
+                        List.of(own),
+                        List.of(
+                                BALANCE,
+                                CHECK,
+                                STANDBYS,
+                                IGNORE,
+                                WireSchema.TLS,
+                                DEPENDS_ON,
+                                MaintenanceSchema.KEY,
+                                backends),
+                        site)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static Optional<Values> http(Fields fields) {
+        if (fields.has(BACKENDS)) {
+            fields.error(NODES, "the backends say where it runs, expected one of the two");
+        } else {
+            Stream.concat(
+                            Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireSchema.TLS, DEPENDS_ON),
+                            SiteSchema.OF_HTTP.stream())
+                    .forEach(key -> fields.error(
+                            key, "belongs to a service with backends, expected it in the containers' labels"));
+        }
+        return Optional.of(fields);
+    }
+
+    private static Optional<CachePolicy> cache(String text) {
+        List<String> parts = List.of(text.split(" *, *", -1));
+        List<Duration> times = parts.stream()
+                .flatMap(part -> DurationText.parse(part).stream())
+                .toList();
+        List<CachePolicy.Scope> scopes = Stream.of(CachePolicy.Scope.values())
+                .filter(scope -> parts.contains(scope.key()))
+                .toList();
+        if (times.size() != 1 || scopes.size() > 1 || times.size() + scopes.size() != parts.size()) {
+            return Optional.empty();
+        }
+        CachePolicy.Scope scope = scopes.isEmpty() ? CachePolicy.Scope.STATIC : scopes.getFirst();
+        return Optional.of(new CachePolicy(scope, times.getFirst()));
+    }
+}

@@ -1,0 +1,274 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
+import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.TableSchema;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+
+/** Describes the keys of a service that say what the proxy does for it. */
+public final class SiteSchema {
+    /** A host name, or a pattern with wildcards. */
+    static final ScalarSchema<String> HOST = ScalarSchema.text(
+                    "the name of an http service",
+                    "a host name such as bolabaden.org",
+                    HostPattern::parse,
+                    schema -> schema.put(
+                            "pattern",
+                            "^[*A-Za-z0-9\\u0080-\\uffff]([*A-Za-z0-9._\\u0080-\\uffff-]{0,251}[*A-Za-z0-9_\\u0080-\\uffff])?\\.?$"))
+            .onlyIf(name -> Character.isLetterOrDigit(HostPattern.sample(name).charAt(0)) && name.indexOf(':') < 0);
+
+    // A path may have no character that a URL encodes or that is syntax in a proxy's configuration, and no segment of
+    // only dots.
+    private static final String PATH = "(?!.*//)(?!.*/\\.+(/|$))/[A-Za-z0-9._~@:=+/-]{0,255}";
+    private static final Schema<List<Located<String>>> SOME_HOSTS =
+            new ListSchema<>(HOST.located(), 1, "a list of at least one host name");
+
+    static final Key<List<Located<String>>> HOSTS = Key.optional(
+            "hosts", SOME_HOSTS, "The host names that the service takes. Default: the service's own name.");
+    static final Key<List<Located<String>>> SNI = Key.optional(
+            "sni", SOME_HOSTS, "The server names of TLS that this service takes, if several services share its port.");
+    static final Key<List<String>> PATHS = Key.optional(
+            "paths",
+            new ListSchema<>(
+                    Scalars.matching(
+                                    "a request path",
+                                    "a path such as /api, which takes all below it too, or /api$, which does not, of letters, digits and . _ ~ @ : = + -",
+                                    "(?!.*/\\.+[$])" + PATH + "[$]?")
+                            .map(path -> path.replaceFirst("/([$]?)$", "$1")),
+                    1,
+                    "a list of at least one path, such as [/api]"),
+            "The paths that the service takes, each with all paths below it. A path that ends with $ is taken alone. Default: all.");
+    private static final Key<Boolean> STRIP_PATH =
+            Scalars.flag("strip_path", false, "Remove the matched path, so that the backend gets /api/x as /x.");
+
+    private static final Schema<Map<String, String>> HEADERS = HeadersSchema.byName(new TableSchema<>(
+            Scalars.matching(
+                            "the name of a header to set",
+                            "1 to 64 letters, digits and hyphens, and not Connection, Content-Length or Transfer-Encoding",
+                            HeadersSchema.NAME)
+                    .onlyIf(name -> !name.matches("(?i)connection|content-length|transfer-encoding")),
+            Scalars.matching(
+                            "the value of a header",
+                            "up to 4096 visible ASCII characters and spaces, or \"\" to take it away",
+                            "[\\x20-\\x7e]{0,4096}")
+                    .onlyIf(value -> !value.contains("${"))
+                    .map(String::strip)
+                    .neverShown(),
+            "a mapping of header names to values"));
+    private static final Key<Map<String, String>> REQUEST_HEADERS = Key.optional(
+            "request_headers",
+            HEADERS,
+            "Headers to set in each request to the backend. The value \"\" removes a header.");
+    private static final Key<Map<String, String>> RESPONSE_HEADERS = Key.optional(
+            "response_headers",
+            HEADERS,
+            "Headers to set in each answer to a visitor. The value \"\" removes a header.");
+    private static final Key<Boolean> COMPRESS = Scalars.flag("compress", false, "Compress answers that are text.");
+    static final Key<Map<String, String>> REDIRECTS = Key.optional(
+            "redirects",
+            HeadersSchema.byName(new TableSchema<>(
+                    ScalarSchema.text(
+                            "what is redirected",
+                            "a host name, a path, or a path that ends with /*",
+                            SiteSchema::redirected,
+                            schema -> schema.put("minLength", 1)),
+                    Scalars.matching(
+                            "where visitors are sent",
+                            "a URL or a path, without a query",
+                            "https?://[A-Za-z0-9._-]{1,253}(:[0-9]{1,5})?(/[A-Za-z0-9._~@:=+%/-]{0,1023})?|/(?!/)[A-Za-z0-9._~@:=+%/-]{0,1023}"),
+                    "a mapping such as {/old: /new}")),
+            "Permanent redirects, each from a host or a path to a URL or a path.");
+
+    private static final Key<Boolean> STICKY =
+            Scalars.flag("sticky", false, "A cookie keeps a visitor with one backend.");
+    private static final Key<Duration> TIMEOUT = Key.optional(
+            "timeout",
+            Scalars.duration("1s", "24d"),
+            "How long a backend may be silent before the proxy gives the request or session up.");
+
+    private static final Key<Integer> MAX_SESSIONS = Key.optional(
+            "max_sessions",
+            Scalars.wholeNumber("a number of sessions", 1, 1_000_000),
+            "The most concurrent connections to each backend. Further requests wait for 5 s, and then get 503. HAProxy only.");
+
+    private static final Key<List<Path>> ERROR_PAGES = Key.optional(
+            "error_pages",
+            new ListSchema<>(LimitedSchema.file(FilePaths.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+            "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
+
+    // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
+    // other file of the node.
+    private static final String ERROR_PAGE = "(40[013458]|413|429|50[0-4])[.](html|http)";
+
+    private static final Key<String> RESOLVER =
+            Key.optional("resolver", TraefikNames.NAME, "Traefik's certificate resolver.");
+    private static final Key<String> OPTIONS = Key.optional(
+            "options",
+            Scalars.matching(
+                    "TLS options",
+                    "their name in Traefik, such as clients@file",
+                    "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z]{1,64})?"),
+            "Traefik's TLS options.");
+    private static final Key<Boolean> REQUIRED = Scalars.flag("required", true, "Redirect plain HTTP to HTTPS.");
+    static final Key<Values> HTTPS = Key.optional(
+            "https",
+            MappingSchema.of(
+                    "a mapping with resolver, options or required",
+                    List.of(RESOLVER, OPTIONS, REQUIRED),
+                    fields -> fields),
+            "TLS towards visitors.");
+    private static final Key<Path> CERTIFICATE = Key.optional(
+            "certificate",
+            LimitedSchema.file(FilePaths.PLAIN_FORM),
+            "PEM file with a certificate and its key. With it, HAProxy ends TLS for this service.");
+    public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
+            "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
+
+    public static final List<Key<?>> OF_HTTP = List.of(
+            HOSTS,
+            PATHS,
+            STRIP_PATH,
+            AccessSchema.ALLOW,
+            AccessSchema.BASIC_AUTH,
+            AccessSchema.FORWARD_AUTH,
+            AccessSchema.RATE_LIMIT,
+            AccessSchema.MAX_BODY,
+            REQUEST_HEADERS,
+            RESPONSE_HEADERS,
+            COMPRESS,
+            REDIRECTS,
+            STICKY,
+            TIMEOUT,
+            MAX_SESSIONS,
+            ERROR_PAGES,
+            HTTPS,
+            WireSchema.PROTOCOL,
+            WireSchema.SEND_PROXY);
+    public static final List<Key<?>> OF_TCP =
+            List.of(SNI, CERTIFICATE, ACCEPT_PROXY, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireSchema.SEND_PROXY);
+
+    private SiteSchema() {}
+
+    private static Optional<String> redirected(String text) {
+        return text.startsWith("/")
+                ? Optional.of(text)
+                        .filter(path -> path.replaceFirst("/\\*$", "/").matches(PATH))
+                : HOST.parse(text).filter(host -> !host.contains("*")).map(NodeLookup::lower);
+    }
+
+    /** Returns the paths of a service. An empty list means all paths. */
+    static List<String> paths(Values keys) {
+        return keys.list(PATHS).contains("")
+                ? List.of()
+                : keys.list(PATHS).stream().distinct().toList();
+    }
+
+    /** Builds the site settings from a service's keys. */
+    static Site of(Values keys, NodeLookup lookup) {
+        Values https = keys.get(HTTPS).orElse(Values.NONE);
+        Site site = new Site(
+                new Site.Reach(
+                        keys.list(keys.has(SNI) ? SNI : HOSTS).stream()
+                                .map(Located::value)
+                                .toList(),
+                        paths(keys)),
+                AccessSchema.of(keys, lookup),
+                new Site.Changes(
+                        keys.value(STRIP_PATH),
+                        keys.get(REQUEST_HEADERS).orElse(Map.of()),
+                        keys.get(RESPONSE_HEADERS).orElse(Map.of()),
+                        keys.value(COMPRESS),
+                        keys.get(REDIRECTS).orElse(Map.of())),
+                new Site.Entrance(
+                        https.get(RESOLVER),
+                        https.get(OPTIONS),
+                        !https.value(REQUIRED),
+                        keys.get(CERTIFICATE),
+                        keys.list(ACCEPT_PROXY)),
+                keys.value(STICKY),
+                keys.get(TIMEOUT),
+                keys.get(MAX_SESSIONS),
+                keys.list(ERROR_PAGES));
+        return site.equals(Site.PLAIN) ? Site.PLAIN : site;
+    }
+
+    /** Reports keys of a service that do not go together. */
+    static void verify(Service service, Values keys, Mistakes mistakes) {
+        BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
+        Site site = service.site();
+        if (site.changes().stripPath() && site.reach().paths().isEmpty()) {
+            refuse.accept(STRIP_PATH, "there is no path to strip, expected paths such as [/api] beside it");
+        }
+        if (site.changes().stripPath() && site.reach().paths().stream().anyMatch(HostClaim::isExact)) {
+            refuse.accept(
+                    STRIP_PATH,
+                    "would leave nothing of a path that ends with $, expected that at a service of its own");
+        }
+        if (!site.errorPages().stream()
+                .allMatch(page -> String.valueOf(page.getFileName()).matches(ERROR_PAGE))) {
+            refuse.accept(
+                    ERROR_PAGES,
+                    "a file is not named by an error that HAProxy answers with, expected names such as 503.html, or 503.http for one with headers");
+        }
+        if (site.sticky()
+                && service.backends().stream().anyMatch(backend -> backend.url().isPresent())) {
+            refuse.accept(
+                    STICKY,
+                    "another proxy chooses the server behind a url, expected backends by host and port, with 'protocol: https' for TLS");
+        }
+        if (site.isGuarded()) {
+            refuse.accept(
+                    ServiceSchema.CACHE,
+                    "would let caches show everybody what only some may see, expected it at a service of its own for the public paths");
+        }
+        if (site.entrance().options().isPresent()
+                && (site.entrance().plain() || service.hosts().stream().anyMatch(HostPattern::isWild))) {
+            refuse.accept(
+                    HTTPS,
+                    "its options hold neither for plain HTTP nor for hosts by pattern, expected full host names and 'required: true'");
+        }
+        if (service.primary().isPresent()) {
+            refuse.accept(
+                    MAX_SESSIONS, "would leave clients waiting for a former primary, expected maxclients in Redis");
+            refuse.accept(
+                    WireSchema.SEND_PROXY, "Redis does not know the PROXY protocol, expected a service without it");
+        }
+        site.changes().redirects().forEach((from, to) -> {
+            if (isCircle(from, to)) {
+                refuse.accept(
+                        REDIRECTS,
+                        from + " would be redirected for ever, expected "
+                                + (from.startsWith("/") ? "a place outside of it" : "a URL of another host"));
+            }
+        });
+    }
+
+    private static boolean isCircle(String from, String to) {
+        if (!from.startsWith("/")) {
+            return to.startsWith("/")
+                    || to.replaceFirst("^https?://([^/]*).*", "$1").equalsIgnoreCase(from);
+        }
+        return from.endsWith("*") ? (to + "/").startsWith(from.replace("*", "")) : to.equals(from);
+    }
+}

@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.CommandSocket;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Api;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.ApiTls;
+import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.tls.CheckTls;
+
+/** Describes {@code api:}. */
+final class ApiSchema {
+    private static final Key<Endpoint> LISTEN = Key.optional(
+            "listen",
+            Scalars.ENDPOINT,
+            Api.DEFAULT.listen(),
+            "Where it listens. Use a private address, never a public one.");
+    private static final Key<Path> TOKEN_FILE = FilePaths.key(
+            "token_file",
+            "File with the token for changes such as drains. Without it, only a user of this machine may make"
+                    + " changes, and not through a proxy.");
+    private static final Key<Path> READ_TOKEN_FILE = FilePaths.key(
+            "read_token_file",
+            "File with the token for reading the page, API and metrics. A browser asks for it as the password."
+                    + " Default: reading is free.");
+    private static final Key<Endpoint> AGENT_CHECK = Key.optional(
+            "agent_check",
+            Scalars.ENDPOINT,
+            "Where to answer the agent-check of HAProxys elsewhere, so that they follow drains. Default: nowhere.");
+    private static final Key<List<String>> HOSTS = Key.optional(
+            "hosts",
+            new ListSchema<>(Scalars.HOST, 0, "a list of host names"),
+            "More names by which the interface may be called. Addresses, nodes and names without a dot always may.");
+    private static final Key<CommandSocket> SOCKET = Key.optional(
+            "socket",
+            socket().then((socket, where) -> Optional.of(
+                    socket.value() instanceof CommandSocket.At(Path path)
+                            ? new CommandSocket.At(where.file().resolve(path))
+                            : socket.value())),
+            "The UNIX socket for the commands on this node, open to Outrider's user and group. off: none. Default:"
+                    + " api.sock in state_dir.");
+
+    private static final Key<Path> CERTIFICATE = Key.required(
+            "certificate_file",
+            FilePaths.FORM,
+            "PEM file with the certificate and its chain. Read again when it changes.");
+    private static final Key<Path> KEY = FilePaths.key(
+            "key_file",
+            "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
+    private static final Key<Path> CLIENT_CA = FilePaths.key(
+            "client_ca_file", "PEM file with the CAs whose certificates callers must show. Default: none is needed.");
+    private static final Key<ApiTls> TLS = Key.optional(
+            "tls",
+            MappingSchema.of(
+                    "a mapping with certificate_file, key_file or client_ca_file",
+                    List.of(CERTIFICATE, KEY, CLIENT_CA),
+                    fields -> new ApiTls(
+                            new CheckTls.Credentials(
+                                    fields.value(CERTIFICATE), fields.get(KEY).orElse(fields.value(CERTIFICATE))),
+                            fields.get(CLIENT_CA))),
+            "TLS for the HTTP interface.");
+
+    static final Schema<Api> FORM = MappingSchema.of(
+            "a mapping with listen or token_file",
+            List.of(LISTEN, TOKEN_FILE, READ_TOKEN_FILE, SOCKET, AGENT_CHECK, HOSTS, TLS),
+            fields -> new Api(
+                    fields.value(LISTEN),
+                    fields.get(TOKEN_FILE),
+                    fields.get(READ_TOKEN_FILE),
+                    fields.get(AGENT_CHECK),
+                    fields.get(TLS),
+                    fields.list(HOSTS),
+                    fields.get(SOCKET).orElse(Api.DEFAULT.socket())));
+
+    private ApiSchema() {}
+
+    private static ScalarSchema<CommandSocket> socket() {
+        return new ScalarSchema<>(
+                FilePaths.WRITTEN.noun(),
+                FilePaths.WRITTEN.expected() + ", or off",
+                Set.of(Scalar.Type.TEXT, Scalar.Type.TRUTH),
+                text -> switch (text) {
+                    case "off", "false" -> Optional.of(new CommandSocket.Off());
+                    case "on", "true" -> Optional.of(Api.DEFAULT.socket());
+                    default -> FilePaths.WRITTEN.parse(text).map(CommandSocket.At::new);
+                },
+                schema -> {
+                    ArrayNode any = schema.putArray("anyOf");
+                    any.add(FilePaths.WRITTEN.schema());
+                    any.addObject().putArray("enum").add(true).add(false);
+                },
+                ScalarSchema.Repeated.NAMES,
+                CommonMistakes::path);
+    }
+}

@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes {@code certificates:}. */
+final class CertificatesSchema {
+    private static final Key<String> EMAIL = Key.optional(
+            "email",
+            Scalars.matching(
+                    "a mail address",
+                    "one address such as admin@example.org",
+                    "[A-Za-z0-9._+=-]{1,64}@[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63}){1,10}"),
+            "The contact for the CA. With it this node requests certificates, and accepts the CA's terms."
+                    + " Default: it requests none.");
+    private static final Key<URI> DIRECTORY = Key.optional(
+            "directory",
+            ScalarSchema.text(
+                    "the URL of an ACME directory",
+                    "an https:// URL such as " + CertificateSettings.LETS_ENCRYPT,
+                    CertificatesSchema::url,
+                    schema -> schema.put("pattern", "^https://[^@\\s]+$")),
+            "The ACME directory of the CA. Default: Let's Encrypt.");
+    private static final Key<Path> CA_FILE = FilePaths.key(
+            "ca_file", "PEM file with the CAs that signed the certificate of `directory`. Default: the system's.");
+    private static final Key<Path> IMPORT_DIR = FilePaths.key(
+            "import_dir",
+            "A directory on this node that lego, certbot or you fill with certificates and keys. All nodes get them.");
+
+    static final Schema<CertificateSettings> FORM = MappingSchema.of(
+            "a mapping such as {email: admin@example.org}, or {}",
+            List.of(EMAIL, DIRECTORY, CA_FILE, IMPORT_DIR),
+            fields -> new CertificateSettings(
+                    fields.get(EMAIL),
+                    fields.get(DIRECTORY).orElse(CertificateSettings.LETS_ENCRYPT),
+                    fields.get(CA_FILE),
+                    fields.get(IMPORT_DIR)));
+
+    private CertificatesSchema() {}
+
+    private static Optional<URI> url(String text) {
+        try {
+            return Optional.of(new URI(text))
+                    .filter(url -> "https".equals(url.getScheme()) && url.getHost() != null && !text.contains("@"));
+        } catch (URISyntaxException noUrl) {
+            return Optional.empty();
+        }
+    }
+}

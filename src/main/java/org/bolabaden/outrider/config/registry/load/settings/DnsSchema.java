@@ -1,0 +1,269 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.checks.StatusRanges;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.PathUrls;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings.Withdrawal;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/** Describes {@code dns:}. */
+final class DnsSchema {
+    private static final String CLOUDFLARE = "cloudflare";
+    private static final String RFC2136 = "rfc2136";
+    private static final String LABELS =
+            "[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?)+";
+
+    private static final Key<String> PROVIDER = Key.required(
+            "provider",
+            Scalars.word("a provider", List.of(CLOUDFLARE, RFC2136), word -> word),
+            "Where the zone is: Cloudflare, or a name server that takes dynamic updates (RFC 2136).");
+    private static final Key<List<Located<String>>> NAMES = Key.required(
+            "names",
+            new ListSchema<>(
+                    Scalars.matching(
+                                    "the name of a record",
+                                    "a full name such as www.example.org or \"*.example.org\"",
+                                    "(\\*\\.)?" + LABELS)
+                            .onlyIf(name -> name.length() <= 253)
+                            .map(name -> name.toLowerCase(Locale.ROOT))
+                            .located(),
+                    1,
+                    "a list of names"),
+            "The names that lead to this node.");
+    private static final Key<String> ZONE = Key.optional(
+            "zone",
+            Scalars.matching("the name of a zone", "a name such as example.org", LABELS)
+                    .map(name -> name.toLowerCase(Locale.ROOT)),
+            "The zone. Needed for rfc2136. Default for cloudflare: CF_ZONE_ID, or found by the names.");
+    private static final Key<List<RecordType>> TYPES = Key.optional(
+            "types",
+            new ListSchema<>(
+                    Scalars.word("a type", List.of(RecordType.values()), RecordType::name), 1, "a list of types"),
+            "The records to keep: A, AAAA. Default: as the addresses that you write down, else A.");
+    private static final Key<Duration> TTL = Key.optional(
+            "ttl",
+            Scalars.duration("30s", "1d").onlyIf(ttl -> ttl.toMillisPart() == 0),
+            Duration.ofMinutes(1),
+            "How long resolvers may keep an answer.");
+    private static final Key<Boolean> PROXIED =
+            Scalars.flag("proxied", false, "Have visitors come through Cloudflare's proxy.");
+    private static final Key<AddressSource> ADDRESS =
+            Key.required("address", DnsAddressSchema.FORM, "This node's public address, or where to find it.");
+    private static final Key<Boolean> ADOPT = Scalars.flag(
+            "adopt",
+            false,
+            "Take over a record without Outrider's tag that has this node's address already. It keeps its TTL, proxy and comment.");
+    private static final Key<Duration> INTERVAL = Key.optional(
+            "interval", Scalars.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
+
+    private static final Key<Boolean> ON_DRAIN = Scalars.flag("drain", true, "While this node is drained.");
+    private static final Key<URI> CHECK = Key.optional(
+            "check",
+            PathUrls.of("a check of the proxies"),
+            "The URL to ask on this host, every 5 s. Default: none, and a proxy is dead when `outrider status` says so.");
+    private static final Key<String> HOST =
+            Key.optional("host", Scalars.HOST, "The host name to ask for there. Default: the URL's.");
+    private static final Key<StatusRanges> STATUS = Key.optional(
+            "status",
+            ScalarSchema.text(
+                    "a set of status codes",
+                    "codes and ranges such as 200-399 or 200,204",
+                    text -> Optional.of(StatusRanges.parse(text)),
+                    schema -> schema.put("pattern", "^[0-9]{3}(-[0-9]{3})?(,[0-9]{3}(-[0-9]{3})?)*$")),
+            "The status codes that are good, in quotes. Default: any answer.");
+    private static final Key<Duration> AFTER = Key.optional(
+            "after", Scalars.duration("1s", "1h"), Duration.ofSeconds(30), "How long there must be no good answer.");
+    private static final Key<EdgeCheck> EDGE = Key.optional(
+            "unhealthy_edge",
+            MappingSchema.checked(
+                    "a mapping such as {after: 30s}", List.of(CHECK, HOST, STATUS, AFTER), DnsSchema::edgeCheck),
+            "While this node's own proxies do not answer.");
+    private static final Key<Withdrawal> WITHDRAW_ON = Key.optional(
+            "withdraw_on",
+            MappingSchema.of(
+                    "a mapping with drain or unhealthy_edge",
+                    List.of(ON_DRAIN, EDGE),
+                    fields -> new Withdrawal(fields.value(ON_DRAIN), fields.get(EDGE), Optional.empty())),
+            "When to remove this node's records. The last one of a name always stays.");
+    private static final Key<Duration> DEAD_AFTER = Key.required(
+            "after", Scalars.duration("1m", "7d"), "How long a majority of the nodes must have seen it dead.");
+    private static final Key<Duration> DEAD_PEERS = Key.optional(
+            "withdraw_dead_peers",
+            MappingSchema.of("a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
+            "Remove the records of a dead node. Default: never; the installer writes `{after: 1m}`.");
+
+    private static final Key<Endpoint> SERVER =
+            Key.optional("server", Scalars.ENDPOINT, "The primary name server of the zone, for rfc2136.");
+    private static final Key<Path> KEY_FILE = FilePaths.key(
+            "key_file",
+            "File with the TSIG key, as tsig-keygen writes it, or as [ALGORITHM:]NAME:SECRET, for rfc2136.");
+    private static final Key<URI> API_URL = Key.optional(
+            "api_url",
+            PathUrls.of("an API"),
+            URI.create("https://api.cloudflare.com/client/v4"),
+            "The URL of Cloudflare's API.");
+    private static final Key<Path> TOKEN_FILE = FilePaths.key(
+            "token_file",
+            "File with Cloudflare's API token in its first line. Default: CF_API_TOKEN of the environment, or of"
+                    + " secrets.env.");
+
+    static final MappingSchema<DnsSettings> FORM = MappingSchema.checked(
+            "a mapping such as {provider: cloudflare, names: [\"*.example.org\"], address: {interface: eth0}}",
+            List.of(
+                    PROVIDER,
+                    NAMES,
+                    ZONE,
+                    TYPES,
+                    TTL,
+                    PROXIED,
+                    ADDRESS,
+                    ADOPT,
+                    INTERVAL,
+                    WITHDRAW_ON,
+                    DEAD_PEERS,
+                    SERVER,
+                    KEY_FILE,
+                    API_URL,
+                    TOKEN_FILE),
+            DnsSchema::build);
+
+    private DnsSchema() {}
+
+    private static Optional<DnsSettings> build(Fields fields) {
+        refuseOfOthers(fields);
+        List<String> names = names(fields);
+        // The provider is read first, so that its mistakes are reported even if the names are missing.
+        Optional<DnsSettings.Provider> chosen = provider(fields);
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return chosen.flatMap(provider -> fields.get(ADDRESS)
+                .map(address -> new DnsSettings(
+                        provider,
+                        names,
+                        types(fields, address),
+                        fields.value(TTL),
+                        fields.value(PROXIED),
+                        address,
+                        fields.value(ADOPT),
+                        fields.value(INTERVAL),
+                        withdrawal(fields))));
+    }
+
+    private static Optional<EdgeCheck> edgeCheck(Fields fields) {
+        if (!fields.has(CHECK) && (fields.has(HOST) || fields.has(STATUS))) {
+            fields.error("'check' is missing, expected the URL to which 'host' and 'status' belong");
+        }
+        return Optional.of(new EdgeCheck(fields.get(CHECK), fields.get(HOST), fields.get(STATUS), fields.value(AFTER)));
+    }
+
+    private static Withdrawal withdrawal(Fields fields) {
+        Withdrawal own = fields.get(WITHDRAW_ON).orElse(Withdrawal.DEFAULT);
+        return new Withdrawal(own.onDrain(), own.edge(), fields.get(DEAD_PEERS));
+    }
+
+    /** Returns the record names, and reports any that is repeated or lies outside the zone. */
+    private static List<String> names(Fields fields) {
+        Mistakes mistakes = fields.where().mistakes();
+        Optional<String> zone = fields.get(ZONE);
+        Set<String> known = new LinkedHashSet<>();
+        for (Located<String> name : fields.list(NAMES)) {
+            String shown = QuotableText.name(name.value());
+            if (!known.add(name.value())) {
+                mistakes.add(name, shown + " stands here twice, expected it once");
+            }
+            if (zone.isPresent() && !isIn(name.value(), zone.get())) {
+                mistakes.add(name, shown + " is not in the zone, expected a name in " + QuotableText.part(zone.get()));
+            }
+        }
+        return List.copyOf(known);
+    }
+
+    private static boolean isIn(String name, String zone) {
+        return name.equals(zone) || name.endsWith("." + zone);
+    }
+
+    private static Set<RecordType> types(Fields fields, AddressSource address) {
+        Set<RecordType> types = EnumSet.noneOf(RecordType.class);
+        types.addAll(fields.list(TYPES));
+        if (address instanceof AddressSource.Static written) {
+            Set<RecordType> there = EnumSet.noneOf(RecordType.class);
+            written.addresses().forEach(one -> there.add(RecordType.of(one)));
+            types.stream()
+                    .filter(type -> !there.contains(type))
+                    .forEach(type -> fields.error(
+                            "'types' has " + type + ", and 'address' has none of that kind; expected one"));
+            types.addAll(types.isEmpty() ? there : Set.of());
+        }
+        if (types.isEmpty()) {
+            types.add(RecordType.A);
+        }
+        return types;
+    }
+
+    private static Optional<DnsSettings.Provider> provider(Fields fields) {
+        return fields.get(PROVIDER)
+                .flatMap(word -> word.equals(CLOUDFLARE) ? Optional.of(cloudflare(fields)) : rfc2136(fields));
+    }
+
+    private static DnsSettings.Provider cloudflare(Fields fields) {
+        if (fields.value(PROXIED) && fields.has(TTL)) {
+            fields.error("'ttl' is of no use beside 'proxied: true': Cloudflare has its own; expected one of them");
+        }
+        return new Cloudflare(
+                fields.value(API_URL),
+                fields.get(ZONE),
+                fields.get(TOKEN_FILE),
+                fields.where().file().resolve(Path.of("secrets.env")));
+    }
+
+    private static Optional<DnsSettings.Provider> rfc2136(Fields fields) {
+        for (Key<?> needed : List.of(SERVER, ZONE)) {
+            if (!fields.has(needed)) {
+                fields.error("'" + needed.name() + "' is missing, expected "
+                        + needed.form().expected() + " with provider: rfc2136");
+            }
+        }
+        return fields.get(SERVER)
+                .flatMap(server -> fields.get(ZONE).map(zone -> new Rfc2136(server, zone, fields.get(KEY_FILE))));
+    }
+
+    /** Reports keys that belong to the other DNS provider, which would otherwise be ignored silently. */
+    private static void refuseOfOthers(Fields fields) {
+        String provider = fields.get(PROVIDER).orElse("");
+        List<Key<?>> others =
+                switch (provider) {
+                    case CLOUDFLARE -> List.of(SERVER, KEY_FILE);
+                    case RFC2136 -> List.of(PROXIED, API_URL, TOKEN_FILE);
+                    default -> List.of();
+                };
+        others.stream()
+                .filter(fields::has)
+                .forEach(key -> fields.error(
+                        "'" + key.name() + "' does not belong to provider: " + provider + ", expected it left out"));
+    }
+}

@@ -1,0 +1,144 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.services.AccessSchema;
+import org.bolabaden.outrider.config.registry.load.services.SiteSchema;
+import org.bolabaden.outrider.config.registry.settings.HaproxyAddress;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
+import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.OneOrListSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.HostName;
+
+/** Describes {@code haproxy:}. */
+public final class HaproxySchema {
+    private static final Pattern PARAMETERS = Pattern.compile(".*\\s(mode|level|user|group|expose-fd)\\s.*");
+
+    private static final Schema<String> SOCKET_FORM = ScalarSchema.text(
+                    "a socket",
+                    "the path of a UNIX socket, or host:port",
+                    text -> Optional.of(HaproxyAddress.socket(text)).filter(HaproxySchema::isSocket),
+                    schema -> schema.put("minLength", 1).put("maxLength", 1024))
+            .then((socket, where) -> Optional.of(
+                    isPath(socket.value())
+                            ? where.file().resolve(Path.of(socket.value())).toString()
+                            : socket.value()));
+    private static final ScalarSchema<String> BIND_FORM = Scalars.matching(
+                    "a bind",
+                    "an address to bind such as :80, 10.8.0.1:80 or [::]:80",
+                    "(ipv[46]@|tcp[46]?@)?(\\*|::|\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253})?:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])")
+            .map(HaproxyAddress::bind);
+
+    private static final Key<String> SOCKET =
+            Key.optional("socket", SOCKET_FORM, "HAProxy's runtime socket. Without it Outrider steers no HAProxy.");
+    private static final Key<String> FOLLOW = Key.optional(
+            "follow",
+            SOCKET_FORM,
+            "HAProxy's runtime socket, in place of socket. Each backend of that HAProxy becomes a service, as with run --haproxy.");
+    private static final Key<Boolean> OBSERVE = Scalars.flag(
+            "observe", false, "Change nothing in HAProxy, and say what would be changed, as with run --observe.");
+    private static final Key<String> MASTER_SOCKET =
+            Key.optional("master_socket", SOCKET_FORM, "The socket of HAProxy's master process (haproxy -W -S).");
+    private static final Key<String> HTTP_BIND = Key.optional(
+            "http_bind",
+            BIND_FORM,
+            Haproxy.NONE.httpBind(),
+            "Where builtin:haproxy-http binds HTTP. A port alone is bound for IPv4 and IPv6.");
+    private static final Key<String> HTTPS_BIND =
+            Key.optional("https_bind", BIND_FORM, Haproxy.NONE.httpsBind(), "Where builtin:haproxy-http binds HTTPS.");
+    private static final Key<Path> CERTIFICATE =
+            Key.optional("certificate", FilePaths.PLAIN_FORM, "The certificate for HTTPS, or a directory of them.");
+    private static final Key<List<String>> TCP_BIND = Key.optional(
+            "tcp_bind",
+            new OneOrListSchema<>(Scalars.matching(
+                            "an address to bind",
+                            "an IP address such as 10.8.0.1 or [::], or * for all of IPv4",
+                            "\\*|\\[[0-9A-Fa-f:.]{2,45}\\]|[0-9]{1,3}(\\.[0-9]{1,3}){3}")
+                    .onlyIf(text -> text.equals("*") || HostName.isAddress(text.replaceAll("[\\[\\]]", "")))),
+            "The address, or a list of addresses, on which builtin:haproxy-tcp binds the ports of tcp services. Default: all,"
+                    + " IPv4 and IPv6.");
+    private static final Key<Path> PROGRAM = Key.optional(
+            "program",
+            FilePaths.PLAIN_FORM,
+            "The HAProxy that checks files. Default: on the PATH, or /usr/sbin/haproxy.");
+    private static final Key<String> LOG = Key.optional(
+            "log",
+            Scalars.matching(
+                    "a place for a log",
+                    "stdout, stderr, the path of a UNIX socket such as /dev/log, or address:port of a syslog server",
+                    "stdout|stderr|/[A-Za-z0-9/._+@:,=-]{1,1023}|(\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253}):[1-9][0-9]{0,4}"),
+            "Where HAProxy writes its access log: stdout, /dev/log or a syslog server. Default: where your own global"
+                    + " and defaults sections say.");
+    private static final Key<Path> CONFIG = Key.optional(
+            "config",
+            FilePaths.PLAIN_FORM,
+            "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers and to make its checks if HAProxy"
+                    + " runs in another container.");
+
+    private static final Key<List<String>> TRUSTED_PROXIES = Key.optional(
+            "trusted_proxies",
+            new ListSchema<>(AccessSchema.ADDRESS, 0, "a list of addresses such as [10.8.0.0/24], or []"),
+            "The proxies in front of builtin:haproxy-http, or [] for none. HAProxy replaces the X-Forwarded-For and"
+                    + " X-Real-Ip of all other clients. Default: it passes on what every client sends.");
+
+    static final Schema<Haproxy> FORM = MappingSchema.of(
+            "a mapping such as {socket: /run/haproxy/admin.sock}",
+            List.of(
+                    SOCKET,
+                    FOLLOW,
+                    OBSERVE,
+                    MASTER_SOCKET,
+                    HTTP_BIND,
+                    HTTPS_BIND,
+                    CERTIFICATE,
+                    TCP_BIND,
+                    PROGRAM,
+                    LOG,
+                    CONFIG,
+                    SiteSchema.ACCEPT_PROXY,
+                    TRUSTED_PROXIES),
+            fields -> new Haproxy(
+                    fields.get(FOLLOW).or(() -> fields.get(SOCKET)),
+                    fields.get(MASTER_SOCKET),
+                    fields.value(HTTP_BIND),
+                    fields.value(HTTPS_BIND),
+                    fields.get(CERTIFICATE),
+                    new TcpAddresses(fields.list(TCP_BIND)),
+                    fields.get(PROGRAM),
+                    fields.get(LOG),
+                    fields.get(CONFIG),
+                    fields.list(SiteSchema.ACCEPT_PROXY),
+                    fields.get(TRUSTED_PROXIES),
+                    fields.get(FOLLOW).isPresent(),
+                    fields.value(OBSERVE)));
+
+    private HaproxySchema() {}
+
+    /** Returns whether a socket's address is a path. It is one unless it has the form host:port. */
+    public static boolean isPath(String socket) {
+        return socket.indexOf('/') >= 0 || socket.indexOf(':') < 0;
+    }
+
+    /**
+     * Accepts a path or host:port. It refuses abns@, fd@ and the like, which another process cannot connect to, and a
+     * whole line of haproxy.cfg.
+     */
+    private static boolean isSocket(String text) {
+        boolean closed = text.indexOf('@') >= 0 && text.indexOf('/') < 0;
+        if (closed || PARAMETERS.matcher(text).matches()) {
+            return false;
+        }
+        return isPath(text)
+                ? FilePaths.WRITTEN.parse(text).isPresent()
+                : Scalars.ENDPOINT.parse(text).isPresent();
+    }
+}

@@ -1,0 +1,119 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+
+/** Describes {@code health_checks:}. */
+final class HealthChecksSchema {
+    private static final HealthChecks STANDARD = HealthChecks.DEFAULT;
+    private static final BigDecimal MOST_JITTER = new BigDecimal("0.5");
+
+    private static final Key<Duration> INTERVAL = Key.optional(
+            "interval",
+            CheckSchema.INTERVAL_FORM,
+            STANDARD.schedule().interval(),
+            "The time from the start of a check to the start of the next.");
+    private static final Key<Duration> TIMEOUT = Key.optional(
+            "timeout",
+            CheckSchema.TIMEOUT_FORM,
+            STANDARD.schedule().timeout(),
+            "The time for the whole check, looking up the name included.");
+    private static final Key<Integer> FAILURES = Key.optional(
+            "consecutive_failures",
+            Scalars.wholeNumber("a number of checks", 1, 100),
+            STANDARD.consecutiveFailures(),
+            "Failed checks in a row that take a backend out.");
+    private static final Key<Integer> RECOVERY = Key.optional(
+            "recovery",
+            Scalars.wholeNumber("a number of checks", 1, 100),
+            STANDARD.recovery(),
+            "Passed checks in a row that bring it back.");
+    private static final Key<Duration> FAST_INTERVAL = Key.optional(
+            "fast_interval",
+            CheckSchema.INTERVAL_FORM,
+            STANDARD.fastInterval(),
+            "The interval while a backend may be about to go out or come back.");
+    private static final Key<Double> JITTER = Key.optional(
+                    "jitter",
+                    new ScalarSchema<>(
+                            "a share",
+                            "a number from 0 to 0.5 or a percentage from 0% to 50%",
+                            Set.of(Scalar.Type.NUMBER, Scalar.Type.WHOLE_NUMBER, Scalar.Type.TEXT),
+                            HealthChecksSchema::share,
+                            schema -> {
+                                ArrayNode any = schema.putArray("anyOf");
+                                any.addObject()
+                                        .put("type", "number")
+                                        .put("minimum", 0)
+                                        .put("maximum", 0.5);
+                                any.addObject().put("type", "string").put("pattern", "^[0-9]{1,2}(\\.[0-9]{1,3})?%$");
+                            },
+                            ScalarSchema.Repeated.AMOUNTS),
+                    "Shortens each interval at random, by up to this share.")
+            .byDefault(STANDARD.jitter(), "20%");
+    private static final Key<Integer> MAX_CONCURRENT = Key.optional(
+            "max_concurrent",
+            Scalars.wholeNumber("a number of checks", 1, 65_536),
+            STANDARD.maxConcurrent(),
+            "Checks at the same time. More have to wait, and do not fail by that. A low limit of open files lowers it.");
+    private static final Key<Boolean> PASSIVE = Key.optional(
+                    "passive",
+                    Scalars.onOrOff(true, false),
+                    "Check a backend at once when HAProxy's counters show errors, and spare a backend that fails visitors' requests while another copy does not.")
+            .byDefault(STANDARD.passive(), "on");
+
+    static final Schema<HealthChecks> FORM = MappingSchema.of(
+            "a mapping such as {interval: 2s, timeout: 500ms}",
+            Stream.of(
+                            List.of(
+                                    INTERVAL,
+                                    TIMEOUT,
+                                    FAILURES,
+                                    RECOVERY,
+                                    FAST_INTERVAL,
+                                    JITTER,
+                                    MAX_CONCURRENT,
+                                    PASSIVE),
+                            HealthRulesSchema.KEYS,
+                            PoolRulesSchema.KEYS,
+                            List.of(FrontDoorSchema.KEY))
+                    .<Key<?>>flatMap(List::stream)
+                    .toList(),
+            fields -> new HealthChecks(
+                    new Check.Schedule(fields.value(INTERVAL), fields.value(TIMEOUT)),
+                    fields.value(FAILURES),
+                    fields.value(RECOVERY),
+                    fields.value(FAST_INTERVAL),
+                    fields.value(JITTER),
+                    fields.value(MAX_CONCURRENT),
+                    fields.value(PASSIVE),
+                    HealthRulesSchema.build(fields),
+                    PoolRulesSchema.build(fields),
+                    fields.value(FrontDoorSchema.KEY)));
+
+    private HealthChecksSchema() {}
+
+    private static Optional<Double> share(String text) {
+        if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,6})?%?")) {
+            return Optional.empty();
+        }
+        BigDecimal share = text.endsWith("%")
+                ? new BigDecimal(text.substring(0, text.length() - 1)).movePointLeft(2)
+                : new BigDecimal(text);
+        return Optional.of(share).filter(s -> s.compareTo(MOST_JITTER) <= 0).map(BigDecimal::doubleValue);
+    }
+}

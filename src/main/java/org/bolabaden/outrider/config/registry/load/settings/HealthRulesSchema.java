@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.HealthRules;
+import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
+import org.bolabaden.outrider.config.registry.settings.HealthRules.IsolationGuard;
+import org.bolabaden.outrider.config.registry.settings.HealthRules.SlowPace;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Describes the keys of {@code health_checks:} that judge one backend. */
+final class HealthRulesSchema {
+    private static final int MOST_WITNESSES = 16;
+    private static final ScalarSchema<Integer> PENALTY = Scalars.wholeNumber("a penalty", 1, 100_000);
+
+    private static final Key<Optional<Duration>> SLOW_INTERVAL = Key.optional(
+                    "slow_interval",
+                    Scalars.<Optional<Duration>>orOff(CheckSchema.INTERVAL_FORM.map(Optional::of), Optional.empty()),
+                    "The interval for backends that have been down for slow_after.")
+            .byDefault(Optional.of(SlowPace.DEFAULT.interval()), DurationText.of(SlowPace.DEFAULT.interval()));
+    private static final Key<Duration> SLOW_AFTER = Key.optional(
+            "slow_after",
+            Scalars.duration("0s", "30d"),
+            SlowPace.DEFAULT.after(),
+            "How long a backend has to be down for slow_interval.");
+
+    private static final Key<Duration> HALF_LIFE = Key.optional(
+            "half_life",
+            Scalars.duration("1s", "1h"),
+            FlapDamping.DEFAULT.halfLife(),
+            "The time in which the penalty halves.");
+    private static final Key<Integer> SUPPRESS = Key.optional(
+            "suppress",
+            PENALTY,
+            FlapDamping.DEFAULT.suppress(),
+            "The penalty from which a backend that goes down counts as flapping.");
+    private static final Key<Integer> REUSE = Key.optional(
+            "reuse",
+            PENALTY,
+            FlapDamping.DEFAULT.reuse(),
+            "The penalty below which it is trusted again. Less than suppress.");
+    private static final Key<Integer> CEILING = Key.optional(
+            "ceiling",
+            PENALTY,
+            FlapDamping.DEFAULT.ceiling(),
+            "The highest penalty. It limits how long a flapping backend stays out.");
+    private static final Key<Optional<FlapDamping>> FLAP = Key.optional(
+                    "flap",
+                    new EitherSchema<>(
+                            Scalars.<Optional<FlapDamping>>onOrOff(HealthRules.DEFAULT.flap(), Optional.empty()),
+                            MappingSchema.checked(
+                                    "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
+                                    List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),
+                                    HealthRulesSchema::flap)),
+                    "Keep a flapping backend out until it is steady.")
+            .byDefault(HealthRules.DEFAULT.flap(), "on");
+
+    private static final Key<List<Endpoint>> WITNESSES = Key.optional(
+            "witnesses",
+            new ListSchema<>(Scalars.ENDPOINT, 0, "a list of at most " + MOST_WITNESSES + " addresses"),
+            "More hosts to ask whether this node is cut off, as host:port. A refusal is an answer too.");
+    private static final Key<Optional<IsolationGuard>> ISOLATION = Key.optional(
+                    "isolation",
+                    new EitherSchema<>(
+                            Scalars.<Optional<IsolationGuard>>onOrOff(
+                                    HealthRules.DEFAULT.isolation(), Optional.empty()),
+                            MappingSchema.of(
+                                    "a mapping such as {witnesses: [\"10.8.0.1:22\"]}",
+                                    List.of(WITNESSES),
+                                    HealthRulesSchema::isolation)),
+                    "Leave verdicts as they are while no other host answers: this node may be cut off.")
+            .byDefault(HealthRules.DEFAULT.isolation(), "on");
+
+    static final List<Key<?>> KEYS = List.of(SLOW_INTERVAL, SLOW_AFTER, FLAP, ISOLATION);
+
+    private HealthRulesSchema() {}
+
+    static HealthRules build(Fields fields) {
+        return new HealthRules(
+                fields.value(SLOW_INTERVAL).map(interval -> new SlowPace(interval, fields.value(SLOW_AFTER))),
+                fields.value(FLAP),
+                fields.value(ISOLATION));
+    }
+
+    private static Optional<Optional<FlapDamping>> flap(Fields fields) {
+        int suppress = fields.value(SUPPRESS);
+        int reuse = fields.value(REUSE);
+        int ceiling = fields.value(CEILING);
+        if (reuse >= suppress || suppress > ceiling) {
+            fields.error("reuse is " + reuse + ", suppress " + suppress + " and ceiling " + ceiling
+                    + ", expected reuse below suppress and suppress not above ceiling");
+            return Optional.empty();
+        }
+        return Optional.of(Optional.of(new FlapDamping(fields.value(HALF_LIFE), suppress, reuse, ceiling)));
+    }
+
+    private static Optional<IsolationGuard> isolation(Fields fields) {
+        List<Endpoint> witnesses = fields.list(WITNESSES);
+        if (witnesses.size() > MOST_WITNESSES) {
+            fields.error(WITNESSES, witnesses.size() + " witnesses, expected at most " + MOST_WITNESSES);
+        }
+        return Optional.of(new IsolationGuard(witnesses));
+    }
+}

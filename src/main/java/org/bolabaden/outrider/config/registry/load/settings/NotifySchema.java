@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Target;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.Event.Level;
+import org.bolabaden.outrider.support.observe.EventNames;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/** Describes {@code notify:}, the list of the receivers of notifications. */
+final class NotifySchema {
+    static final Schema<List<ServiceName>> SERVICE_NAMES = new ListSchema<>(
+            Scalars.matching(
+                            "the name of a service",
+                            "letters, digits, '.', '-' and '_'",
+                            "[A-Za-z0-9][A-Za-z0-9._-]{0,252}")
+                    .map(ServiceName::new),
+            1,
+            "a list of services' names");
+
+    private static final Key<String> NAME = Key.optional(
+            "name",
+            Scalars.matching("a receiver's name", "1 to 64 letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,64}"),
+            "Its name in metrics, events and 'outrider notify'. Default: its kind.");
+    private static final Key<Target> ALERTMANAGER =
+            key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Here repeat_after is 1m and most_per_hour 1000.");
+    private static final List<Key<Target>> TARGETS = List.of(
+            Key.optional("webhook", TargetSchemas.WEBHOOK, "A program of your own. It gets JSON."),
+            Key.optional("ntfy", TargetSchemas.NTFY, "A topic of ntfy."),
+            Key.optional("discord", TargetSchemas.DISCORD, "A Discord channel, by its webhook."),
+            Key.optional("slack", TargetSchemas.SLACK, "A Slack channel, by its incoming webhook."),
+            Key.optional("email", TargetSchemas.EMAIL, "Mail over SMTP."),
+            key(Receiver.Messenger.TELEGRAM, "A Telegram chat, by a bot. Needs no url."),
+            key(Receiver.Messenger.GOTIFY, "A Gotify server."),
+            key(Receiver.Messenger.MATTERMOST, "A Mattermost channel, by its incoming webhook."),
+            key(Receiver.Messenger.APPRISE, "An Apprise API, at /notify/KEY."),
+            key(Receiver.Messenger.MATRIX, "A Matrix room, by its homeserver."),
+            key(Receiver.Messenger.TEAMS, "A Teams channel, by a workflow's webhook."),
+            ALERTMANAGER);
+    private static final Key<Path> CA = FilePaths.key("ca", "PEM file with the CAs to trust. Default: the system's.");
+    private static final Key<Level> MIN_LEVEL = Key.optional(
+                    "min_level", Scalars.word("a level", Level.class), "The lowest level of events to report.")
+            .byDefault(Selection.DEFAULT.minLevel(), "warn");
+    private static final Key<List<String>> EVENTS = Key.optional(
+            "events",
+            new ListSchema<>(
+                    Scalars.matching("the name of an event", "a name such as backend_down", "[a-z][a-z0-9_]{0,63}")
+                            .then(NotifySchema::event),
+                    1,
+                    "a list of events' names"),
+            "Report these events only. The end of a problem is always reported. Default: all.");
+    private static final Key<List<ServiceName>> SERVICES = Key.optional(
+            "services", SERVICE_NAMES, "Report these services only. Default: all, and what concerns none.");
+    private static final Key<Duration> GROUP_FOR = Key.optional(
+            "group_for",
+            Scalars.duration("0s", "1h"),
+            Pace.DEFAULT.groupFor(),
+            "How long a message waits for more to go with it.");
+    private static final Key<Duration> REPEAT_AFTER = Key.optional(
+            "repeat_after",
+            Scalars.orOff(Scalars.duration("1m", "30d"), Duration.ZERO),
+            Pace.DEFAULT.repeatAfter(),
+            "How often to repeat what is still bad, or off.");
+    private static final Key<Integer> MOST_PER_HOUR = Key.optional(
+            "most_per_hour",
+            Scalars.wholeNumber("a number of messages", 1, 1_000),
+            Pace.DEFAULT.mostPerHour(),
+            "The most messages in an hour. More are put together into one. A site or node that is down never waits.");
+
+    private static final MappingSchema<Located<Receiver>> RECEIVER = MappingSchema.checked(
+                    "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
+                    Stream.of(
+                                    List.of(NAME),
+                                    TARGETS,
+                                    List.of(CA, MIN_LEVEL, EVENTS, SERVICES, GROUP_FOR, REPEAT_AFTER, MOST_PER_HOUR))
+                            .<Key<?>>flatMap(List::stream)
+                            .toList(),
+                    NotifySchema::build)
+            .eitherOf(TARGETS.stream().map(List::<Key<?>>of).toList());
+
+    static final Schema<List<Receiver>> FORM =
+            new ListSchema<>(RECEIVER, 0, "a list of receivers").then(NotifySchema::distinct);
+
+    private NotifySchema() {}
+
+    private static Key<Target> key(Receiver.Messenger service, String what) {
+        return Key.optional(service.word(), TargetSchemas.of(service), what);
+    }
+
+    private static Optional<Located<Receiver>> build(Fields fields) {
+        Selection selection = new Selection(
+                fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
+        Pace usual = fields.has(ALERTMANAGER) ? Pace.ALERTMANAGER : Pace.DEFAULT;
+        Pace pace = new Pace(
+                fields.value(GROUP_FOR),
+                fields.get(REPEAT_AFTER).orElse(usual.repeatAfter()),
+                fields.get(MOST_PER_HOUR).orElse(usual.mostPerHour()));
+        return TARGETS.stream()
+                .flatMap(key -> fields.get(key).stream())
+                .findFirst()
+                .map(to -> new Located<>(
+                        new Receiver(fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
+                        fields.located(NAME)
+                                .map(Located::place)
+                                .orElse(fields.mapping().place()),
+                        fields.where().path()));
+    }
+
+    /**
+     * Refuses an unknown event name. A misspelt name would never match, and the missing notifications would go
+     * unnoticed.
+     */
+    private static Optional<String> event(Located<String> name, DecodeContext where) {
+        List<String> known = Stream.concat(
+                        EventNames.ALL.stream(), Stream.of(AlarmType.values()).map(AlarmType::word))
+                .toList();
+        if (known.contains(name.value())) {
+            return Optional.of(name.value());
+        }
+        String remedy = NearestName.of(name.value(), known)
+                .map(near -> "did you mean '" + near + "'?")
+                .orElse("expected one of those in docs/reference/events.md, such as backend_down");
+        where.mistakes().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);
+        return Optional.empty();
+    }
+
+    /** Returns the receivers, and reports any two that have the same name. */
+    private static Optional<List<Receiver>> distinct(Located<List<Located<Receiver>>> written, DecodeContext where) {
+        Set<String> names = new HashSet<>();
+        written.value().stream()
+                .filter(receiver -> !names.add(receiver.value().name()))
+                .forEach(second -> where.mistakes()
+                        .add(
+                                second,
+                                "another receiver is called "
+                                        + QuotableText.name(second.value().name())
+                                        + " too, expected a 'name' of its own"));
+        return Optional.of(written.value().stream().map(Located::value).toList());
+    }
+}

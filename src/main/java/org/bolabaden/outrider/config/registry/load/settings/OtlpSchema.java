@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.PathUrls;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp.Signal;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes {@code otlp:}. */
+final class OtlpSchema {
+    private static final Key<URI> ENDPOINT = Key.required(
+            "endpoint",
+            PathUrls.of("a collector"),
+            "The collector's URL, such as http://127.0.0.1:4318; it may have a path.");
+    private static final Key<List<Signal>> SIGNALS = Key.optional(
+            "signals",
+            new ListSchema<>(Scalars.word("a signal", Signal.class), 1, "a list of signals"),
+            "What to send: metrics, traces, logs. Default: all.");
+    private static final Key<Duration> INTERVAL =
+            Key.optional("interval", Scalars.duration("1s", "1h"), Otlp.NONE.interval(), "How often metrics are sent.");
+    private static final Key<Path> HEADERS =
+            FilePaths.key("headers_file", "File with one header a line, such as \"Authorization: Bearer …\".");
+
+    static final Schema<Otlp> FORM = MappingSchema.of(
+            "a mapping such as {endpoint: \"http://127.0.0.1:4318\"}",
+            List.of(ENDPOINT, SIGNALS, INTERVAL, HEADERS),
+            fields -> new Otlp(
+                    fields.get(ENDPOINT),
+                    fields.get(SIGNALS).<Set<Signal>>map(Set::copyOf).orElse(Otlp.NONE.signals()),
+                    fields.value(INTERVAL),
+                    fields.get(HEADERS)));
+
+    private OtlpSchema() {}
+}

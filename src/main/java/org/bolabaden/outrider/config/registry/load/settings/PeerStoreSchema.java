@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.PathUrls;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.PeerStore;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
+
+/** Describes {@code peers.redis} and {@code peers.etcd}. */
+public final class PeerStoreSchema {
+    public static final PeerStore.Redis REDIS_DEFAULT = new PeerStore.Redis(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            "outrider:");
+    static final PeerStore.Etcd ETCD_DEFAULT = new PeerStore.Etcd(
+            List.of(URI.create("http://127.0.0.1:2379")),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            "/outrider/");
+
+    private static final ScalarSchema<String> PREFIX_FORM = Scalars.matching(
+            "the beginning of the keys",
+            "1 to 64 of letters, digits and any of / : . _ - { }",
+            "[A-Za-z0-9/:._{}-]{1,64}");
+
+    private static final Key<ServiceName> SERVICE = Key.optional(
+            "service",
+            Scalars.matching(
+                            "a service", "the name of a service that has a primary", "[A-Za-z0-9][A-Za-z0-9._-]{0,252}")
+                    .map(ServiceName::new),
+            "The service in services.yaml whose primary is used. Default: the only one that has a primary.");
+    private static final Key<Endpoint> ADDRESS =
+            Key.optional("address", Scalars.ENDPOINT, "A Redis (host:port), instead of a service.");
+    private static final Key<List<URI>> ENDPOINTS = Key.optional(
+            "endpoints",
+            new ListSchema<>(PathUrls.of("a member"), 1, "a list of URLs"),
+            "The URLs of etcd's members. Default: http://127.0.0.1:2379.");
+    private static final Key<String> USER = Key.optional(
+            "user",
+            Scalars.matching("a user's name", "1 to 128 characters without spaces", "\\S{1,128}"),
+            "The user to log in as.");
+    private static final Key<Path> PASSWORD =
+            FilePaths.key("password_file", "File with the password in its first line.");
+    private static final Key<Path> CA =
+            FilePaths.key("ca_file", "PEM file with the CAs to trust. With it a Redis is spoken to over TLS.");
+    private static final Key<Path> CERTIFICATE = FilePaths.key("certificate", "PEM file with the client certificate.");
+    private static final Key<Path> KEY =
+            FilePaths.key("key", "PEM file with its private key. Default: the certificate's file.");
+    private static final Key<Boolean> TLS =
+            Scalars.flag("tls", false, "Speak TLS also without ca_file or certificate.");
+    private static final Key<String> REDIS_PREFIX = Key.optional(
+            "prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "What the names of all keys and of the channel begin with.");
+    private static final Key<String> ETCD_PREFIX =
+            Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "What the names of all keys begin with.");
+
+    static final Key<PeerStore.Redis> REDIS = Key.optional(
+            "redis",
+            MappingSchema.of(
+                    "a mapping such as {service: redis-main}",
+                    List.of(SERVICE, ADDRESS, USER, PASSWORD, CA, CERTIFICATE, KEY, TLS, REDIS_PREFIX),
+                    PeerStoreSchema::redis),
+            "The Redis, with via: redis.");
+    static final Key<PeerStore.Etcd> ETCD = Key.optional(
+            "etcd",
+            MappingSchema.of(
+                    "a mapping such as {endpoints: [\"http://10.8.0.1:2379\"]}",
+                    List.of(ENDPOINTS, USER, PASSWORD, CA, CERTIFICATE, KEY, ETCD_PREFIX),
+                    fields -> new PeerStore.Etcd(
+                            fields.get(ENDPOINTS)
+                                    .filter(list -> !list.isEmpty())
+                                    .orElse(ETCD_DEFAULT.endpoints()),
+                            login(fields),
+                            fields.get(CA),
+                            CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                            fields.value(ETCD_PREFIX))),
+            "The etcd, with via: etcd.");
+
+    private PeerStoreSchema() {}
+
+    private static PeerStore.Redis redis(Fields fields) {
+        if (fields.has(SERVICE) && fields.has(ADDRESS)) {
+            fields.error("'service' and 'address', expected one of them");
+        }
+        return new PeerStore.Redis(
+                fields.get(SERVICE),
+                fields.get(ADDRESS),
+                login(fields),
+                fields.get(CA),
+                CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                fields.value(TLS) || fields.has(CA) || fields.has(CERTIFICATE),
+                fields.value(REDIS_PREFIX));
+    }
+
+    private static Optional<Login> login(Fields fields) {
+        if (fields.has(USER) && !fields.has(PASSWORD)) {
+            fields.error("a user without a password, expected password_file beside it");
+        }
+        return fields.get(PASSWORD).map(file -> new Login(fields.get(USER), file));
+    }
+}

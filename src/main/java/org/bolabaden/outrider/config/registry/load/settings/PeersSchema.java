@@ -1,0 +1,118 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.services.BackendSchema;
+import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peer;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes {@code peers:}. */
+final class PeersSchema {
+    private static final Key<String> NODE = Key.required("node", Scalars.HOST, "The name of the other node.");
+    private static final Key<URI> URL = Key.required("url", BackendSchema.URL_FORM, "The URL of its HTTP interface.");
+    private static final Key<List<Peer>> LIST = Key.optional(
+            "list",
+            new ListSchema<>(
+                            MappingSchema.of(
+                                    "a mapping such as {node: node2, url: \"http://10.8.0.2:9180\"}",
+                                    List.of(NODE, URL),
+                                    fields -> new Peer(new NodeName(fields.value(NODE)), fields.value(URL))),
+                            0,
+                            "a list of peers")
+                    .then((peers, where) -> {
+                        if (peers.value().size() > RegistryAssembly.MOST_NODES) {
+                            where.error(
+                                    peers.place(),
+                                    "more than " + RegistryAssembly.MOST_NODES + " peers, expected fewer");
+                        }
+                        return Optional.of(peers.value());
+                    }),
+            "The other nodes and their URLs. Default: the other nodes in services.yaml, at port 9180.");
+    private static final Key<Via> VIA = Key.optional(
+                    "via",
+                    Scalars.word("a carrier", Via.class),
+                    "How the nodes tell each other what is drained and down: directly, or through a Redis or etcd that"
+                            + " you have.")
+            .byDefault(Via.HTTP, "http");
+    private static final Key<Integer> OBSERVERS = Key.optional(
+            "observers",
+            Scalars.wholeNumber("a number of nodes", 1, 100),
+            Peers.DEFAULT.observers(),
+            "With redis or etcd: how many nodes check each backend at its interval. The others do so seldom.");
+    private static final Key<Duration> INTERVAL = Key.optional(
+            "interval",
+            Scalars.duration("500ms", "1m"),
+            Peers.DEFAULT.interval(),
+            "How often each node asks the others. A drain reaches them within this time.");
+    private static final Key<Path> TOKEN = FilePaths.key(
+            "token_file",
+            "File with a token that is the same on all nodes. Without it, every client that reaches the port is believed.");
+    private static final Key<Path> CA = FilePaths.key(
+            "ca_file", "PEM file with the CAs to trust for nodes reached by https. Default: the system's.");
+    private static final Key<Path> CERTIFICATE = FilePaths.key(
+            "certificate_file",
+            "PEM file with the certificate to show to other nodes, and its chain. Default: that of api.tls.");
+    private static final Key<Path> KEY = FilePaths.key(
+            "key_file",
+            "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
+
+    static final Schema<Peers> FORM = MappingSchema.of(
+            "a mapping such as {token_file: /run/secrets/outrider-peers}",
+            List.of(
+                    LIST,
+                    VIA,
+                    INTERVAL,
+                    TOKEN,
+                    CA,
+                    CERTIFICATE,
+                    KEY,
+                    OBSERVERS,
+                    PeerStoreSchema.REDIS,
+                    PeerStoreSchema.ETCD),
+            PeersSchema::build);
+
+    private enum Via {
+        HTTP,
+        REDIS,
+        ETCD
+    }
+
+    private PeersSchema() {}
+
+    private static Peers build(Fields fields) {
+        Via via = fields.value(VIA);
+        refuseUnless(via == Via.REDIS, PeerStoreSchema.REDIS, fields);
+        refuseUnless(via == Via.ETCD, PeerStoreSchema.ETCD, fields);
+        return new Peers(
+                fields.list(LIST),
+                fields.value(INTERVAL),
+                fields.get(TOKEN),
+                fields.get(CA),
+                CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                switch (via) {
+                    case HTTP -> Optional.empty();
+                    case REDIS -> Optional.of(fields.get(PeerStoreSchema.REDIS).orElse(PeerStoreSchema.REDIS_DEFAULT));
+                    case ETCD -> Optional.of(fields.get(PeerStoreSchema.ETCD).orElse(PeerStoreSchema.ETCD_DEFAULT));
+                },
+                fields.value(OBSERVERS));
+    }
+
+    private static void refuseUnless(boolean used, Key<?> key, Fields fields) {
+        if (!used && fields.has(key)) {
+            fields.error("'" + key.name() + "' is not used, expected 'via: " + key.name() + "' beside it");
+        }
+    }
+}

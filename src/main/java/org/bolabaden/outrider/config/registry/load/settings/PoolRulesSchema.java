@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.settings.PoolRules.LatencyWeights;
+import org.bolabaden.outrider.config.registry.values.Percent;
+import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+
+/** Describes the keys of {@code health_checks:} that judge a pool as a whole. */
+final class PoolRulesSchema {
+    private static final Key<Duration> SLOW_START = Key.optional(
+            "slow_start",
+            Scalars.duration("1s", "1h"),
+            "The time in which a backend that recovers gets from 10 % to its whole weight. Default: off.");
+    private static final Key<Percent> FLOOR = Key.optional(
+            "floor",
+            Scalars.PERCENT,
+            LatencyWeights.DEFAULT.floor(),
+            "The smallest share of its weight that a slow backend keeps.");
+    private static final Key<Optional<LatencyWeights>> LATENCY_WEIGHTS = Key.optional(
+                    "latency_weights",
+                    new EitherSchema<>(
+                            Scalars.<Optional<LatencyWeights>>onOrOff(
+                                    Optional.of(LatencyWeights.DEFAULT), Optional.empty()),
+                            MappingSchema.of(
+                                    "a mapping such as {floor: 25%}",
+                                    List.of(FLOOR), fields -> Optional.of(new LatencyWeights(fields.value(FLOOR))))),
+                    "Give less traffic to a backend that answers visitors more slowly than the others.")
+            .byDefault(Optional.of(LatencyWeights.DEFAULT), "on");
+    private static final Key<Boolean> LOCAL_FIRST = Key.optional(
+                    "local_first",
+                    Scalars.onOrOff(true, false),
+                    "Prefer a backend on this node while it keeps up. Containers with Traefik's labels do that even with off.")
+            .byDefault(true, "on");
+    private static final Key<Percent> PANIC = Key.optional(
+            "panic",
+            Scalars.PERCENT,
+            "When a smaller share of a service's backends is up, all of them serve. Default: off.");
+
+    static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, LOCAL_FIRST, PANIC);
+
+    private PoolRulesSchema() {}
+
+    static PoolRules build(Fields fields) {
+        return new PoolRules(
+                fields.get(SLOW_START), fields.value(LATENCY_WEIGHTS), fields.get(PANIC), fields.value(LOCAL_FIRST));
+    }
+}

@@ -1,0 +1,52 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes {@code registry_may:}. A right that is not listed is denied, so a short list is a strict one. */
+final class RegistryRightsSchema {
+    private static final Set<String> ANSWERS = Set.of("yes", "no", "true", "false", "on", "off");
+    private static final Key<Boolean> RUN_COMMANDS =
+            Scalars.flag("run_commands", false, "Run commands as checks (type: exec).");
+    private static final Key<List<Path>> READ_FILES_IN = Key.optional(
+            "read_files_in",
+            new ListSchema<>(
+                    FilePaths.resolved(FilePaths.WRITTEN
+                            .onlyIf(path -> !ANSWERS.contains(path.toString()))
+                            .hinting(text -> ANSWERS.contains(text)
+                                    ? "write a directory, or leave the key out: then it may read none"
+                                    : CommonMistakes.path(text))),
+                    0,
+                    "a directory or a list of them, such as /etc/bolabaden/secrets/registry"),
+            "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");
+    private static final Key<Boolean> USE_LOOPBACK =
+            Scalars.flag("use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
+    private static final ScalarSchema<RegistryRights> IN_A_WORD = Scalars.word(
+            "what services.yaml may do",
+            List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
+            rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");
+
+    static final Schema<RegistryRights> FORM = new EitherSchema<>(
+            IN_A_WORD,
+            MappingSchema.of(
+                    "a mapping with run_commands, read_files_in or use_loopback",
+                    List.of(RUN_COMMANDS, READ_FILES_IN, USE_LOOPBACK),
+                    fields -> new RegistryRights(
+                            fields.value(RUN_COMMANDS),
+                            Optional.of(fields.list(READ_FILES_IN)),
+                            fields.value(USE_LOOPBACK))));
+
+    private RegistryRightsSchema() {}
+}

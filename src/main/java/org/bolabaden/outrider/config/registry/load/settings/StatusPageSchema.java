@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.util.List;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Describes {@code status_page:}. */
+final class StatusPageSchema {
+    private static final Key<Endpoint> LISTEN =
+            Key.required("listen", Scalars.ENDPOINT, "Where it listens. Nothing else is served there.");
+    private static final Key<String> TITLE = Key.optional(
+            "title",
+            Scalars.matching("a title", "one line of 1 to 100 characters", ".{1,100}"),
+            "Status",
+            "Its heading.");
+    private static final Key<List<ServiceName>> SERVICES =
+            Key.required("services", NotifySchema.SERVICE_NAMES, "The services that it shows.");
+
+    static final Schema<StatusPageSettings> FORM = MappingSchema.of(
+            "a mapping such as {listen: \"127.0.0.1:9182\", services: [www.example.org]}",
+            List.of(LISTEN, TITLE, SERVICES),
+            fields -> new StatusPageSettings(fields.value(LISTEN), fields.value(TITLE), fields.value(SERVICES)));
+
+    private StatusPageSchema() {}
+}

@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.services.TemplateKinds;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.yaml.CommandSchema;
+import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** Describes an entry of {@code templates:}. */
+final class TemplateSchema {
+    private static final List<String> BUILTINS = Template.BUILTINS;
+    private static final Schema<List<String>> COMMAND = CommandSchema.such("[\"systemctl\", \"reload\", \"haproxy\"]");
+    private static final Key<String> INPUT = Key.required(
+            "input",
+            ScalarSchema.text(
+                            "a template",
+                            "a template file, or one of builtin:" + String.join(", builtin:", BUILTINS),
+                            text -> Optional.of(text).filter(TemplateSchema::isTemplate),
+                            schema -> schema.put(
+                                    "pattern", "^(?!builtin:).+|^builtin:(" + String.join("|", BUILTINS) + ")$"))
+                    .hinting(CommonMistakes::path)
+                    .then((input, where) -> Optional.of(
+                            input.value().startsWith(Template.BUILTIN)
+                                    ? input.value()
+                                    : where.file()
+                                            .resolve(Path.of(input.value()))
+                                            .toString())),
+            "The template: built in, or a file.");
+    private static final Key<Path> OUTPUT = Key.required("output", FilePaths.FORM, "The file to write.");
+    private static final Key<List<String>> VALIDATE = Key.optional(
+            "validate",
+            COMMAND,
+            "The command that checks the new file before it replaces the old one, run without a shell.");
+    private static final Key<List<String>> RELOAD =
+            Key.optional("reload", COMMAND, "The command that makes the proxy read the new file, run without a shell.");
+
+    static final Schema<Template> FORM = MappingSchema.of(
+            "a mapping with input and output",
+            List.of(INPUT, OUTPUT, VALIDATE, RELOAD),
+            fields -> new Template(
+                    fields.value(INPUT),
+                    fields.value(OUTPUT),
+                    fields.list(VALIDATE),
+                    fields.list(RELOAD),
+                    TemplateKinds.of(fields.value(INPUT), fields.value(OUTPUT))));
+
+    private TemplateSchema() {}
+
+    private static boolean isTemplate(String text) {
+        return text.startsWith(Template.BUILTIN)
+                ? BUILTINS.contains(text.substring(Template.BUILTIN.length()))
+                : FilePaths.WRITTEN.parse(text).isPresent();
+    }
+}

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.load.common.PathUrls;
+import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Traefik;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+
+/** Describes {@code traefik:}. */
+final class TraefikSchema {
+    private static final Key<String> HTTP = Key.optional(
+            "http_entrypoint",
+            TraefikNames.NAME,
+            "The entry point for HTTP. Default: routers listen on all default entry points.");
+    private static final Key<String> HTTPS = Key.optional(
+            "https_entrypoint", TraefikNames.NAME, "The entry point for HTTPS. With it HTTP is redirected there.");
+    private static final Key<String> RESOLVER = Key.optional(
+            "cert_resolver", TraefikNames.NAME, "The certificate resolver for the routers. Needs https_entrypoint.");
+    private static final Key<URI> METRICS = Key.optional(
+            "metrics",
+            url(
+                    "a URL of metrics",
+                    "http:// with a host and perhaps a port and a path, such as http://127.0.0.1:8080/metrics,"
+                            + " without user, query or fragment"),
+            "The URL of Traefik's metrics, read every 2 to 10 s. Default: not read.");
+    private static final Key<Boolean> PASSIVE = Scalars.flag(
+            "passive_checks",
+            false,
+            "Have Traefik skip a local backend that refuses connections before a check has noticed. Needs passiveHealthCheck (Traefik 3.6): others refuse the whole file.");
+    private static final Key<TraefikVersion> VERSION = Key.optional(
+            "version",
+            new ScalarSchema<>(
+                    "a version of Traefik",
+                    "one such as 3.6 or 3.6.23",
+                    Set.of(Scalar.Type.TEXT, Scalar.Type.NUMBER),
+                    text -> Optional.of(text)
+                            .filter(written -> written.matches(TraefikVersion.PATTERN))
+                            .flatMap(TraefikVersion::parse),
+                    schema -> schema.put("type", "string").put("pattern", "^" + TraefikVersion.PATTERN + "$"),
+                    ScalarSchema.Repeated.AMOUNTS),
+            "Traefik's release, 3.0 to 3.8. Default: as its API says, else 3.6.");
+    private static final Key<URI> API = Key.optional(
+            "api",
+            url(
+                    "the address of Traefik's API",
+                    "http:// with a host and perhaps a port, such as http://127.0.0.1:8080, without user, query"
+                            + " or fragment"),
+            "The URL of Traefik's API, which shows its release and your other routers, so that none of their logins is bypassed. Default: where metrics are.");
+
+    private static final Key<List<String>> MIDDLEWARES = Key.optional(
+            "middlewares",
+            new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
+            "Middlewares that each request to any service passes first: [auth@file].");
+
+    static final Schema<Traefik> FORM = MappingSchema.of(
+            "a mapping such as {http_entrypoint: web, https_entrypoint: websecure, cert_resolver: letsencrypt}",
+            List.of(HTTP, HTTPS, RESOLVER, METRICS, API, PASSIVE, VERSION, MIDDLEWARES),
+            TraefikSchema::build);
+
+    private TraefikSchema() {}
+
+    private static Traefik build(Fields fields) {
+        if (!fields.has(HTTPS)) {
+            fields.error(RESOLVER, "there is no HTTPS without an entry point, expected https_entrypoint beside it");
+        }
+        return new Traefik(
+                fields.get(HTTP),
+                fields.get(HTTPS),
+                fields.get(RESOLVER),
+                fields.get(METRICS),
+                fields.value(PASSIVE),
+                fields.get(VERSION),
+                fields.get(API),
+                fields.list(MIDDLEWARES));
+    }
+
+    private static ScalarSchema<URI> url(String noun, String expected) {
+        return ScalarSchema.text(
+                noun,
+                expected,
+                text -> PathUrls.parse(text).filter(url -> "http".equals(url.getScheme()) && url.getRawQuery() == null),
+                schema -> schema.put("pattern", "^http://[^/?#@\\s]+(/[^?#\\s]*)?$")
+                        .put("maxLength", PathUrls.LONGEST));
+    }
+}
