@@ -76,7 +76,7 @@ abstract class LibraryRules {
                 .containsExactly("support.redis.RedisConnection");
         assertThat(usersOf(ROOT + "support.redis.RedisConnection"))
                 .contains(
-                        "health.sentinel.SentinelSession", "health.sentinel.RoleSession", "fleet.peers.RedisPeerStore");
+                        "health.sentinel.sessions.SentinelSession", "health.sentinel.sessions.RoleSession", "fleet.peers.RedisPeerStore");
         for (String socket :
                 List.of("io.vertx.core.net.NetSocket", "java.net.Socket", "java.nio.channels.SocketChannel")) {
             assertThat(usersOf(socket))
@@ -115,7 +115,7 @@ abstract class LibraryRules {
     @Test
     void whatSentinelsSayComesInByAConnector() {
         assertThat(usersOf("io.smallrye.reactive.messaging.connector.InboundConnector"))
-                .containsExactly("health.sentinel.SentinelConnector");
+                .containsExactly("health.sentinel.sessions.SentinelConnector");
         assertThat(callersOf(ROOT + "health.sentinel.PrimaryStage", "heard"))
                 .isNotEmpty()
                 .isEqualTo(subscribersOf("sentinel-signals"));

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.support.observe.LastResults;

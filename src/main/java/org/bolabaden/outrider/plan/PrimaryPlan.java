@@ -6,7 +6,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.sidecar;
 
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.health.sentinel.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 

@@ -40,7 +40,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.FullCopies;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
-import org.bolabaden.outrider.health.sentinel.SentinelConnector;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;

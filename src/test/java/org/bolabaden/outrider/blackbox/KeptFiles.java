@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainFile;
-import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 
 /** All that a sidecar writes, in one directory, and what it said to have written. */
 final class KeptFiles {

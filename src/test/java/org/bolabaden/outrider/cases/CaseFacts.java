@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 
 /** What the steps of a case's facts.yaml have said so far. */
 final class CaseFacts {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;

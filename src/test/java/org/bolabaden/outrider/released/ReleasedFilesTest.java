@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.DrainFile;
-import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventNames;
 import org.bolabaden.outrider.support.observe.EventSchema;

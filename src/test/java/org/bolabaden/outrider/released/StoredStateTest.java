@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.DrainFile;
-import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
-import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
 import org.bolabaden.outrider.simulation.disk.Disk;
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.simulation.disk.DiskSystem;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
 import org.bolabaden.outrider.support.observe.Event;

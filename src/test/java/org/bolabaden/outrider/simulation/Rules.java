@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.AppliedPlan;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
+import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.RecordedEvent;

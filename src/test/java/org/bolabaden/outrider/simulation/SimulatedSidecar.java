@@ -46,7 +46,7 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.outliers.Outliers;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.ExtraChecks;

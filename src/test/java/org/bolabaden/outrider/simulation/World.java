@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.sentinel.SimulatedSentinels;
+import org.bolabaden.outrider.health.sentinel.decision.SimulatedSentinels;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
 import org.bolabaden.outrider.simulation.disk.Disk;
 import org.bolabaden.outrider.support.observe.Event;

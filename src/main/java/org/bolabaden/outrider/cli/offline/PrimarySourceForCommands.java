@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.Primary;
-import org.bolabaden.outrider.health.sentinel.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;

@@ -10,6 +10,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.decision.ConfiguredPrimary;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.decision.Roles;
+import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**

@@ -9,6 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 
 /**

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.sentinel.Epoch;
-import org.bolabaden.outrider.health.sentinel.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.Primary.Offered;
-import org.bolabaden.outrider.health.sentinel.Primary.Unknown;
-import org.bolabaden.outrider.health.sentinel.Primary.Withheld;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
-import org.bolabaden.outrider.health.sentinel.SentinelId;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Offered;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Unknown;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Withheld;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Primaries and their failovers as JSON. This is public API: change it only on purpose. */
@@ -134,7 +134,7 @@ public final class PrimaryJson {
         return status.failovers().stream().map(PrimaryJson::failover).toList();
     }
 
-    private static Failover failover(org.bolabaden.outrider.health.sentinel.Failover one) {
+    private static Failover failover(org.bolabaden.outrider.health.sentinel.decision.Failover one) {
         var steps = one.steps();
         Instant first =
                 steps.stream().map(step -> step.at()).min(Instant::compareTo).orElse(Instant.EPOCH);

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.health.sentinel.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.plan.Plan;

@@ -1,12 +1,15 @@
 package org.bolabaden.outrider.health.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.health.sentinel.FailoverFixture.NEW;
-import static org.bolabaden.outrider.health.sentinel.FailoverFixture.SERVICE;
+import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.NEW;
+import static org.bolabaden.outrider.health.sentinel.decision.FailoverFixture.SERVICE;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.decision.FailoverFixture;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Test;
 

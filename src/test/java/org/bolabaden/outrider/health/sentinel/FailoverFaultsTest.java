@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.Tag;

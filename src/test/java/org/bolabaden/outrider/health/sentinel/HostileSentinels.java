@@ -12,6 +12,16 @@ import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
+import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.ReplicaInfo;
+import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEvents;
+import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
 
 /** What sentinels publish and answer, what Redis servers answer to ROLE and INFO, and what is remembered of both. */
 public final class HostileSentinels {

@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
 import org.bolabaden.outrider.support.observe.ScrapedMeters;
 import org.bolabaden.outrider.support.tls.CheckTls;
 import org.junit.jupiter.api.Tag;

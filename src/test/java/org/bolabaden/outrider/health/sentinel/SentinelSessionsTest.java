@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.tls.CheckTls;
@@ -126,7 +128,7 @@ class SentinelSessionsTest {
         return new CheckTls(true, Optional.of(directory.resolve("ca.pem")), Optional.empty(), Optional.empty());
     }
 
-    private org.bolabaden.outrider.health.sentinel.WatchedService watch(
+    private org.bolabaden.outrider.health.sentinel.decision.WatchedService watch(
             RedisFleet fleet, RedisSecurity redis, RedisSecurity sentinels, CheckTls tls) throws Exception {
         return FollowingStage.watch(
                 fleet,
@@ -168,11 +170,11 @@ class SentinelSessionsTest {
         }
     }
 
-    private static org.bolabaden.outrider.health.sentinel.WatchedService through(
+    private static org.bolabaden.outrider.health.sentinel.decision.WatchedService through(
             RedisFleet fleet, SentinelRelay relay, Optional<Login> login) {
         SentinelSettings settings = new SentinelSettings(
                 fleet.master(), List.of(relay.place()), login, login, CheckTls.OFF, CheckTls.OFF, Optional.empty());
-        return new org.bolabaden.outrider.health.sentinel.WatchedService(
+        return new org.bolabaden.outrider.health.sentinel.decision.WatchedService(
                 FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(fleet.redis()));
     }
 
@@ -268,7 +270,7 @@ class SentinelSessionsTest {
                     Optional.empty());
             try (FollowingStage following = FollowingStage.of(
                     directory,
-                    new org.bolabaden.outrider.health.sentinel.WatchedService(
+                    new org.bolabaden.outrider.health.sentinel.decision.WatchedService(
                             FollowingStage.SERVICE,
                             new PrimarySource.Sentinels(settings),
                             FollowingStage.listed(fleet.redis())))) {

@@ -17,6 +17,8 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.CheckTls;
 

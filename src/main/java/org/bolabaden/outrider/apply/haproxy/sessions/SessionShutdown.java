@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.PrimarySwitchDetector;
 import org.bolabaden.outrider.apply.haproxy.sync.SinglePrimaryListener;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;

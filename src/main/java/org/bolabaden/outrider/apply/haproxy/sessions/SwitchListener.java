@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.sessions;
 
 import java.time.Instant;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.sentinel.Failover;
+import org.bolabaden.outrider.health.sentinel.decision.Failover;
 
 /**
  * Receives what HAProxy did about a new primary: {@link Failover.Kind#APPLIED} when new sessions go there, and

@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.health.sentinel.answers;
+
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * What an offered primary has said about its settings and its data. Each is empty if the login may not ask for it.
+ *
+ * @param snapshots whether it has a {@code save} rule
+ */
+public record PrimaryFacts(
+        Optional<MinReplicas> minReplicas,
+        Optional<Boolean> snapshots,
+        Optional<ServerInfo> info,
+        Optional<AttachedReplicas> replicas) {
+    public static final PrimaryFacts NONE =
+            new PrimaryFacts(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    public PrimaryFacts withMinReplicas(Optional<MinReplicas> found) {
+        return new PrimaryFacts(found, snapshots, info, replicas);
+    }
+
+    public PrimaryFacts withSnapshots(Optional<Boolean> found) {
+        return new PrimaryFacts(minReplicas, found, info, replicas);
+    }
+
+    public PrimaryFacts withInfo(ServerInfo found) {
+        return new PrimaryFacts(minReplicas, snapshots, Optional.of(found), replicas);
+    }
+
+    public PrimaryFacts withReplicas(AttachedReplicas found) {
+        return new PrimaryFacts(
+                minReplicas,
+                snapshots,
+                info,
+                Optional.of(replicas.map(found::after).orElse(found)));
+    }
+
+    /** Returns these facts with another spelling of the replicas' addresses. */
+    public PrimaryFacts spelled(UnaryOperator<Endpoint> spelling) {
+        return new PrimaryFacts(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)));
+    }
+
+    /** Returns true if the primary is known to keep its data in memory only. */
+    public boolean lacksPersistence() {
+        return snapshots.equals(Optional.of(false))
+                && info.filter(known -> !known.appendOnly()).isPresent();
+    }
+}

@@ -1,0 +1,186 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.decision.Failover.Kind;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The current and the recent failovers of one service. Pure. It only records; no decision depends on it.
+ *
+ * @param past the finished failovers, the newest last
+ * @param current the failover that is under way, or the latest one, which may still get its last steps
+ */
+public record FailoverHistory(List<Failover> past, Optional<Failover> current) {
+    /** The history of a service without any failover. */
+    static final FailoverHistory NONE = new FailoverHistory(List.of(), Optional.empty());
+
+    private static final int KEPT = 20;
+    // A sign of a failover this long after a new primary was put in use is recorded as a new failover, although
+    // Sentinel's own failover-timeout is 3 minutes by default.
+    private static final Duration SETTLED = Duration.ofSeconds(5);
+
+    public FailoverHistory {
+        past = List.copyOf(past);
+    }
+
+    /** Returns all failovers, the newest last. The first offer after a start replaces no primary and is left out. */
+    public List<Failover> all() {
+        List<Failover> all = new ArrayList<>(past);
+        current.filter(now -> !firstOffer(now)).ifPresent(all::add);
+        return all;
+    }
+
+    private static boolean firstOffer(Failover one) {
+        return one.from().isEmpty()
+                && !one.steps().isEmpty()
+                && one.steps().getFirst().kind() == Kind.OFFERED;
+    }
+
+    /** Returns true if a failover has begun and no new primary is offered yet. */
+    boolean awaits() {
+        return current.filter(now ->
+                        now.at(Kind.OFFERED).isEmpty() && now.at(Kind.ABANDONED).isEmpty())
+                .isPresent();
+    }
+
+    FailoverHistory after(SentinelUpdate signal, TrackedMaster followed, CurrentPrimary primary) {
+        return switch (signal) {
+            case SentinelUpdate.Heard heard ->
+                heard.event() instanceof SentinelEvent.OfMaster event
+                                && event.master().equals(followed.master())
+                        ? heard(heard, event, followed, primary)
+                        : this;
+            case SentinelUpdate.Answered answered ->
+                answered.role() instanceof RedisRole.Master ? promoted(answered) : this;
+            case SentinelUpdate.Noted noted -> step(noted.kind(), noted.at(), noted.detail());
+            case SentinelUpdate.Viewed _, SentinelUpdate.Lost _, SentinelUpdate.Ticked _ -> this;
+        };
+    }
+
+    private FailoverHistory heard(
+            SentinelUpdate.Heard heard, SentinelEvent.OfMaster event, TrackedMaster followed, CurrentPrimary primary) {
+        String by = heard.sentinel().toString();
+        Instant at = heard.at();
+        return switch (event) {
+            case SentinelEvent.SubjectivelyDown down ->
+                down.down() ? begun(at, followed, primary).step(Kind.SDOWN, at, by) : recovered();
+            case SentinelEvent.ObjectivelyDown down ->
+                down.down() ? begun(at, followed, primary).step(Kind.ODOWN, at, by) : this;
+            case SentinelEvent.ElectedLeader elected ->
+                begun(at, followed, primary).step(Kind.ELECTED, at, by);
+            case SentinelEvent.SelectedReplica chosen ->
+                begun(at, followed, primary, chosen.replica())
+                        .choosing(chosen.replica())
+                        .step(Kind.SELECTED, at, chosen.replica() + " by " + by);
+            case SentinelEvent.FailoverAborted given -> awaits() ? step(Kind.ABANDONED, at, given.why()) : this;
+            case SentinelEvent.TryFailover _, SentinelEvent.SwitchMaster _, SentinelEvent.Other _ -> this;
+        };
+    }
+
+    /** Drops the current failover if the primary came back before a leader was elected or another server offered. */
+    private FailoverHistory recovered() {
+        return current.filter(now ->
+                        now.at(Kind.ELECTED).isEmpty() && now.at(Kind.OFFERED).isEmpty())
+                .map(now -> new FailoverHistory(past, Optional.empty()))
+                .orElse(this);
+    }
+
+    private FailoverHistory promoted(SentinelUpdate.Answered answered) {
+        return current.flatMap(Failover::to).filter(answered.redis()::equals).isPresent()
+                ? step(Kind.PROMOTED, answered.at(), answered.redis().toString())
+                : this;
+    }
+
+    /**
+     * Marks a failover as abandoned if it has made no progress for a while and a majority confirms the present primary.
+     * A leading Sentinel that dies reports no abort.
+     */
+    FailoverHistory settled(Instant now, String why) {
+        return current.filter(one -> awaits() && quiet(one, now)).isPresent() ? step(Kind.ABANDONED, now, why) : this;
+    }
+
+    private static boolean quiet(Failover one, Instant now) {
+        return one.steps().isEmpty()
+                || one.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
+    }
+
+    FailoverHistory ruled(FailoverDecision decision, CurrentPrimary before, TrackedMaster followed, Instant now) {
+        return switch (decision) {
+            case FailoverDecision.Offer offer ->
+                begun(now, followed, before, offer.primary())
+                        .choosing(offer.primary())
+                        .at(offer.epoch())
+                        .step(Kind.OFFERED, now, offer.reason());
+            case FailoverDecision.Confirm confirm ->
+                current.filter(one -> one.at(Kind.OFFERED).isPresent()
+                                        && one.epoch()
+                                                .filter(confirm.epoch()::equals)
+                                                .isPresent())
+                                .isPresent()
+                        ? step(Kind.CONFIRMED, now, confirm.reason())
+                        : this;
+            case FailoverDecision.Keep _, FailoverDecision.Depose _ -> this;
+        };
+    }
+
+    /**
+     * Starts a new failover if the current one has already offered another server: two failovers followed each other at
+     * once.
+     */
+    private FailoverHistory begun(Instant now, TrackedMaster followed, CurrentPrimary primary, Endpoint to) {
+        boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
+                        && one.to().filter(to::equals).isEmpty())
+                .isPresent();
+        return another ? beginning(followed, primary) : begun(now, followed, primary);
+    }
+
+    private FailoverHistory begun(Instant now, TrackedMaster followed, CurrentPrimary primary) {
+        return current.isPresent() && !over(current.get(), now) ? this : beginning(followed, primary);
+    }
+
+    private FailoverHistory beginning(TrackedMaster followed, CurrentPrimary primary) {
+        return new FailoverHistory(
+                recent(),
+                Optional.of(new Failover(
+                        followed.service(), primary.primary(), Optional.empty(), Optional.empty(), List.of())));
+    }
+
+    private static boolean over(Failover one, Instant now) {
+        // A failover is over once it is abandoned, or its new primary has been in use for a while. Choosing the first
+        // primary was no real failover, and is over at once.
+        return one.at(Kind.ABANDONED).isPresent()
+                || one.at(Kind.OFFERED)
+                        .filter(offered ->
+                                one.from().isEmpty() || offered.plus(SETTLED).isBefore(now))
+                        .isPresent();
+    }
+
+    private List<Failover> recent() {
+        List<Failover> all = all();
+        return all.subList(Math.max(0, all.size() - KEPT), all.size());
+    }
+
+    private FailoverHistory choosing(Endpoint replica) {
+        return changed(now -> new Failover(now.service(), now.from(), Optional.of(replica), now.epoch(), now.steps()));
+    }
+
+    private FailoverHistory at(Epoch epoch) {
+        return changed(now -> new Failover(now.service(), now.from(), now.to(), Optional.of(epoch), now.steps()));
+    }
+
+    private FailoverHistory step(Kind kind, Instant at, String detail) {
+        return changed(now -> now.with(kind, at, detail));
+    }
+
+    private FailoverHistory changed(UnaryOperator<Failover> change) {
+        return new FailoverHistory(past, current.map(change));
+    }
+}

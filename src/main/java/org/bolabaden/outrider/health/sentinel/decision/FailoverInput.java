@@ -1,0 +1,201 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Everything that the decision about a primary depends on, as one value.
+ *
+ * @param roster the Sentinels that count towards the majority
+ * @param heard the Sentinels that are connected
+ * @param roles each backend's last answer to ROLE
+ * @param standing the previous decision
+ * @param now the time of the decision
+ * @param voices the counted Sentinels that are not in TILT mode
+ */
+record FailoverInput(
+        SentinelQuorum roster,
+        Map<SentinelId, Sentinel> heard,
+        Roles roles,
+        CurrentPrimary standing,
+        Instant now,
+        List<Sentinel> voices) {
+    // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
+    // ignored.
+    static final Duration OUTLIER = Duration.ofSeconds(10);
+
+    /** A server that {@code by} Sentinels name as the primary at the same epoch. */
+    record Named(Endpoint address, Epoch epoch, int by) {}
+
+    /** A replica chosen by a leader for which {@code by} Sentinels voted in the same epoch. */
+    record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
+
+    FailoverInput(
+            SentinelQuorum roster, Map<SentinelId, Sentinel> heard, Roles roles, CurrentPrimary standing, Instant now) {
+        this(roster, heard, roles, standing, now, voicesAmong(heard, roster, now));
+    }
+
+    /** This runs dozens of times a second, so it uses no stream. */
+    private static List<Sentinel> voicesAmong(Map<SentinelId, Sentinel> heard, SentinelQuorum roster, Instant now) {
+        List<Sentinel> voices = new ArrayList<>(heard.size());
+        heard.forEach((id, sentinel) -> {
+            if (roster.members().contains(id) && !sentinel.tilted(now)) {
+                voices.add(sentinel);
+            }
+        });
+        return List.copyOf(voices);
+    }
+
+    private static int count(List<Sentinel> voices, Predicate<Sentinel> counted) {
+        int count = 0;
+        for (Sentinel sentinel : voices) {
+            count += counted.test(sentinel) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Returns true if a majority of the counted Sentinels is connected and not in TILT mode. */
+    boolean quorate() {
+        return voices().size() >= roster.majority();
+    }
+
+    /**
+     * Returns the server that a majority of the Sentinels names at the same epoch; there is at most one. The leader of
+     * a failover is not counted: while it reconfigures the replicas, it gives the old address with the new epoch.
+     */
+    Optional<Named> named() {
+        List<Sentinel> witnesses = new ArrayList<>(voices);
+        witnesses.removeIf(sentinel -> sentinel.view().flags().contains(MasterView.Flag.FAILOVER_IN_PROGRESS));
+        for (Sentinel witness : witnesses) {
+            MasterView view = witness.view();
+            int by = count(
+                    witnesses,
+                    other -> other.view().address().equals(view.address())
+                            && other.view().epoch().equals(view.epoch()));
+            if (by >= roster.majority()) {
+                return Optional.of(new Named(view.address(), view.epoch(), by));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns true if all counted Sentinels are connected and have agreed with the majority for a while. */
+    boolean unanimous(Named named) {
+        return named.by() == roster.size()
+                && voices().stream().allMatch(sentinel -> sentinel.since().isBefore(now.minus(OUTLIER)));
+    }
+
+    /**
+     * Returns the latest epoch that any Sentinel names. Sentinels that have been ahead of the majority for a while are
+     * ignored, because a true configuration spreads among them within seconds.
+     */
+    Epoch latest() {
+        Epoch latest = Epoch.ZERO;
+        for (Sentinel sentinel : voices()) {
+            if (sentinel.ahead()
+                    .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
+                    .isEmpty()) {
+                latest = latest.max(sentinel.view().epoch());
+            }
+        }
+        return latest;
+    }
+
+    /** The failover of the latest epoch that a majority has voted for and that its leader has not given up. */
+    Optional<Voted> voted() {
+        if (count(voices, sentinel -> !sentinel.votes().isEmpty()) < roster.majority()) {
+            return Optional.empty();
+        }
+        Map<Sentinel.Vote, Integer> counts = new HashMap<>();
+        voices().forEach(sentinel -> sentinel.votes().forEach(vote -> counts.merge(vote, 1, Integer::sum)));
+        counts.values().removeIf(count -> count < roster.majority());
+        return counts.entrySet().stream()
+                .flatMap(entry -> led(entry.getKey(), entry.getValue()).stream())
+                .max(java.util.Comparator.comparing(Voted::epoch));
+    }
+
+    /**
+     * Returns the failover that a vote belongs to. A vote names no master, so it counts only if its leader announced a
+     * failover of our master in that epoch.
+     */
+    private Optional<Voted> led(Sentinel.Vote vote, int by) {
+        if (!roster.members().contains(vote.leader())) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(heard.get(vote.leader()))
+                .flatMap(Sentinel::attempt)
+                .filter(attempt -> attempt.epoch().equals(vote.epoch()) && !attempt.given())
+                .map(attempt -> new Voted(vote.leader(), vote.epoch(), attempt.replica(), by));
+    }
+
+    /** Whether the backend said a moment ago that it takes writes. */
+    boolean saysMaster(Endpoint backend) {
+        return roles.fresh(backend)
+                .filter(role -> role instanceof RedisRole.Master)
+                .isPresent();
+    }
+
+    /** Returns true if the backend said a moment ago that it is a replica of the other server. */
+    boolean saysReplicaOf(Endpoint backend, Endpoint other) {
+        return roles.fresh(backend)
+                .filter(role -> role instanceof RedisRole.Replica replica
+                        && replica.of().equals(other))
+                .isPresent();
+    }
+
+    /** Whether the backend said a moment ago that it has copied a primary's data and follows it. */
+    boolean replicates(Endpoint backend) {
+        return roles.fresh(backend).orElse(null) instanceof RedisRole.Replica replica && replica.linked();
+    }
+
+    /** Returns true if any Sentinel shows a sign of a coming failover, so that the servers must be asked more often. */
+    boolean troubled() {
+        return count(voices(), sentinel -> !sentinel.view().calm()) > 0 || failingOver();
+    }
+
+    /** Returns true if a majority of the Sentinels reports a coming failover. */
+    boolean failing() {
+        return count(voices(), sentinel -> !sentinel.view().calm()) >= roster.majority()
+                || (failingOver() && !settled());
+    }
+
+    /** Returns true if the Redis server has not answered ROLE for so long that it counts as gone. */
+    boolean gone(Endpoint backend) {
+        return roles.silent(backend, OUTLIER);
+    }
+
+    /**
+     * Returns true if a majority has named the same primary for so long that a failover it voted for will not happen.
+     */
+    boolean settled() {
+        return namedFor(OUTLIER);
+    }
+
+    /** Returns true if a majority of the Sentinels has named the same server at the same epoch for the given time. */
+    boolean namedFor(Duration time) {
+        return named().filter(named -> voices().stream()
+                                .filter(sentinel -> sentinel.view().names(named.address())
+                                        && sentinel.view().epoch().equals(named.epoch())
+                                        && sentinel.since().isBefore(now.minus(time)))
+                                .count()
+                        >= roster.majority())
+                .isPresent();
+    }
+
+    private boolean failingOver() {
+        return voted().filter(voted -> voted.epoch()
+                        .after(named().map(Named::epoch).orElse(Epoch.ZERO).max(standing.epoch())))
+                .isPresent();
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Worded;
+
+/** The format of {@code primaries.json}. An invalid value gives an {@link IllegalArgumentException} when it is converted. */
+@RegisterForReflection(ignoreNested = false)
+record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService> services) implements JsonRecord {
+    static SavedPrimariesJson of(Map<ServiceName, SavedPrimary> primaries) {
+        Map<String, OfService> services = new LinkedHashMap<>();
+        new TreeMap<>(primaries).forEach((name, one) -> services.put(name.value(), OfService.of(one)));
+        return new SavedPrimariesJson(services);
+    }
+
+    Map<ServiceName, SavedPrimary> toPrimaries() {
+        return services.entrySet().stream()
+                .map(one -> one.getValue().toPrimary(new ServiceName(one.getKey())))
+                .collect(Collectors.toMap(SavedPrimary::service, one -> one));
+    }
+
+    record OfService(
+            String source,
+            Optional<Server> primary,
+            long epoch,
+            Instant since,
+            boolean byVotes,
+            String proof,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Stale> stale,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PastFailover> failovers) {
+        static OfService of(SavedPrimary saved) {
+            CurrentPrimary current = saved.standing();
+            return new OfService(
+                    saved.source(),
+                    current.primary().map(Server::of),
+                    current.epoch().value(),
+                    current.since(),
+                    current.byVotes(),
+                    current.proof(),
+                    new TreeMap<>(current.stale())
+                            .entrySet().stream()
+                                    .map(one -> new Stale(
+                                            one.getValue().value(),
+                                            one.getKey().host(),
+                                            one.getKey().port()))
+                                    .toList(),
+                    saved.failovers().stream().map(PastFailover::of).toList());
+        }
+
+        SavedPrimary toPrimary(ServiceName service) {
+            Map<Endpoint, Epoch> former = new HashMap<>();
+            stale.forEach(one -> former.put(new Endpoint(one.host(), one.port()), new Epoch(one.epoch())));
+            return new SavedPrimary(
+                    service,
+                    source,
+                    new CurrentPrimary(
+                            primary.map(Server::toEndpoint), new Epoch(epoch), since, byVotes, proof, former),
+                    failovers.stream().map(one -> one.toFailover(service)).toList());
+        }
+    }
+
+    record Server(String host, int port) {
+        static Server of(Endpoint endpoint) {
+            return new Server(endpoint.host(), endpoint.port());
+        }
+
+        Endpoint toEndpoint() {
+            return new Endpoint(host, port);
+        }
+    }
+
+    record Stale(long epoch, String host, int port) {}
+
+    record PastFailover(
+            Optional<Server> from,
+            Optional<Server> to,
+            Optional<Long> epoch,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PastStep> steps) {
+        static PastFailover of(Failover failover) {
+            return new PastFailover(
+                    failover.from().map(Server::of),
+                    failover.to().map(Server::of),
+                    failover.epoch().map(Epoch::value),
+                    failover.steps().stream()
+                            .map(step -> new PastStep(step.kind().word(), step.at(), step.detail()))
+                            .toList());
+        }
+
+        Failover toFailover(ServiceName service) {
+            return new Failover(
+                    service,
+                    from.map(Server::toEndpoint),
+                    to.map(Server::toEndpoint),
+                    epoch.map(Epoch::new),
+                    steps.stream().map(PastStep::toStep).toList());
+        }
+    }
+
+    record PastStep(String step, Instant at, String detail) {
+        Failover.Step toStep() {
+            Failover.Kind kind = Worded.of(Failover.Kind.values(), step)
+                    .orElseThrow(() -> new IllegalArgumentException("no step of a failover: '" + step + "'"));
+            return new Failover.Step(kind, at, detail);
+        }
+    }
+}

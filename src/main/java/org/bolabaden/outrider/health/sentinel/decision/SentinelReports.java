@@ -1,0 +1,135 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Everything that the Sentinels and the backends of one service have reported. Immutable and pure; it decides nothing.
+ *
+ * @param sentinels the Sentinels that are connected
+ * @param places the Sentinel that was last seen at each configured address, even if it is silent now
+ * @param roles each backend's last answer to ROLE
+ * @param roster the Sentinels that count towards the majority
+ */
+public record SentinelReports(
+        Map<SentinelId, Sentinel> sentinels, Map<Endpoint, SentinelId> places, Roles roles, SentinelQuorum roster) {
+    public SentinelReports {
+        sentinels = Map.copyOf(sentinels);
+        places = Map.copyOf(places);
+    }
+
+    static SentinelReports none(TrackedMaster followed, Instant now) {
+        return new SentinelReports(
+                Map.of(),
+                Map.of(),
+                Roles.none(now),
+                SentinelQuorum.of(followed.sentinels(), Map.of(), Map.of(), SentinelQuorum.NONE));
+    }
+
+    /** Returns a copy with the quorum recomputed. */
+    SentinelReports counted(TrackedMaster followed) {
+        return new SentinelReports(
+                sentinels, places, roles, SentinelQuorum.of(followed.sentinels(), sentinels, places, roster));
+    }
+
+    /** When the last signal arrived. */
+    Instant at() {
+        return roles.at();
+    }
+
+    /** Returns the reports after one more signal. */
+    SentinelReports after(SentinelUpdate signal, TrackedMaster followed) {
+        SentinelReports inTime = shifted(roles.step(signal), roles.after(signal));
+        return switch (signal) {
+            case SentinelUpdate.Viewed seen -> inTime.viewed(seen, followed);
+            case SentinelUpdate.Heard published -> inTime.heard(published, followed.master());
+            case SentinelUpdate.Lost lost -> inTime.lost(lost, followed);
+            case SentinelUpdate.Answered _, SentinelUpdate.Noted _, SentinelUpdate.Ticked _ -> inTime;
+        };
+    }
+
+    /** Shifts all times when the clock was set, so that each report keeps its age and none lies in the future. */
+    private SentinelReports shifted(Duration step, Roles news) {
+        if (step.isZero()) {
+            return new SentinelReports(sentinels, places, news, roster);
+        }
+        Map<SentinelId, Sentinel> shifted = new HashMap<>(sentinels);
+        shifted.replaceAll((id, sentinel) -> sentinel.shifted(step));
+        return new SentinelReports(shifted, places, news, roster);
+    }
+
+    private SentinelReports with(SentinelId id, Optional<Sentinel> news) {
+        Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
+        news.ifPresentOrElse(sentinel -> next.put(id, sentinel), () -> next.remove(id));
+        return new SentinelReports(next, places, roles, roster);
+    }
+
+    private SentinelReports viewed(SentinelUpdate.Viewed seen, TrackedMaster followed) {
+        SentinelReports met = followed.sentinels().contains(seen.address()) ? meeting(seen, followed) : this;
+        Optional<Sentinel> known = known(seen.sentinel());
+        if (known.isEmpty()) {
+            return met.first(seen, followed);
+        }
+        if (known.get().address().equals(seen.address())) {
+            SentinelReports next =
+                    met.with(seen.sentinel(), Optional.of(known.get().viewed(seen)));
+            return known.get().others().equals(seen.others()) ? next : next.counted(followed);
+        }
+        // Two addresses claim this id: one Sentinel has two names, or another server poses as it. The first address
+        // stays, unless only the new one is configured or reported for that Sentinel.
+        boolean better = met.roster().places(seen.sentinel(), seen.address())
+                && !met.roster().places(seen.sentinel(), known.get().address());
+        return better ? met.first(seen, followed) : met;
+    }
+
+    private SentinelReports first(SentinelUpdate.Viewed seen, TrackedMaster followed) {
+        return with(seen.sentinel(), Optional.of(Sentinel.first(seen))).counted(followed);
+    }
+
+    private SentinelReports meeting(SentinelUpdate.Viewed seen, TrackedMaster followed) {
+        if (seen.sentinel().equals(places.get(seen.address()))) {
+            return this;
+        }
+        Map<Endpoint, SentinelId> next = new HashMap<>(places);
+        next.put(seen.address(), seen.sentinel());
+        return new SentinelReports(sentinels, next, roles, roster).counted(followed);
+    }
+
+    private Optional<Sentinel> known(SentinelId id) {
+        return Optional.ofNullable(sentinels.get(id));
+    }
+
+    private Optional<Sentinel> known(SentinelId id, Endpoint address) {
+        return known(id).filter(sentinel -> sentinel.address().equals(address));
+    }
+
+    private SentinelReports heard(SentinelUpdate.Heard published, String master) {
+        return known(published.sentinel(), published.address())
+                .map(known ->
+                        with(published.sentinel(), Optional.of(known.heard(published.event(), master, published.at()))))
+                .orElse(this);
+    }
+
+    private SentinelReports lost(SentinelUpdate.Lost lost, TrackedMaster followed) {
+        return known(lost.sentinel(), lost.address()).isPresent()
+                ? with(lost.sentinel(), Optional.empty()).counted(followed)
+                : this;
+    }
+
+    /** Returns a copy that records since when each Sentinel's epoch has been ahead of the majority's. */
+    SentinelReports compared(Epoch agreed) {
+        if (sentinels.values().stream()
+                .allMatch(one -> one.view().epoch().after(agreed) == one.ahead().isPresent())) {
+            return this;
+        }
+        Map<SentinelId, Sentinel> next = new HashMap<>(sentinels);
+        next.replaceAll((id, sentinel) -> sentinel.compared(agreed, at()));
+        return new SentinelReports(next, places, roles, roster);
+    }
+}

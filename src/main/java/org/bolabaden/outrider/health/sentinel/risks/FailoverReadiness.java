@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.health.sentinel.risks;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * What is known about the servers and Sentinels on which the next failover of one service depends. Immutable and pure.
+ *
+ * @param primary the offered primary, or before the first offer the one that all Sentinels name; empty if it does not answer as a primary
+ * @param sentinels the configured and the discovered Sentinels, sorted by address
+ * @param said what each connected Sentinel has said about the master
+ * @param servers the listed Redis servers, sorted by address
+ * @param roles the last role of each server that answers
+ * @param unpromotable the replicas whose {@code replica-priority} is 0
+ * @param attached the replicas as the primary sees them; empty if the login may not ask for that
+ */
+public record FailoverReadiness(
+        TrackedMaster followed,
+        Optional<Endpoint> primary,
+        List<ConnectionStatus> sentinels,
+        Map<Endpoint, SentinelFacts> said,
+        List<ConnectionStatus> servers,
+        Map<Endpoint, RedisRole> roles,
+        Set<Endpoint> unpromotable,
+        Optional<AttachedReplicas> attached) {
+
+    public static FailoverReadiness of(MasterTracker tracker, SentinelConnector connector) {
+        ServiceName service = tracker.followed().service();
+        List<ConnectionStatus> servers = concerning(service, connector.servers());
+        Map<Endpoint, RedisRole> roles = new HashMap<>();
+        servers.stream()
+                .filter(ConnectionStatus::up)
+                .map(ConnectionStatus::address)
+                .forEach(server -> tracker.reports().roles().last(server).ifPresent(role -> roles.put(server, role)));
+        Optional<Endpoint> primary = tracker.offeredAt()
+                .or(() -> namedBeforeAnyOffer(tracker))
+                .filter(server -> roles.get(server) instanceof RedisRole.Master);
+        return new FailoverReadiness(
+                tracker.followed(),
+                primary,
+                concerning(service, connector.sentinels()),
+                connector.sentinelFacts(service),
+                servers,
+                roles,
+                connector.unpromotable(),
+                primary.map(connector.facts()::get).flatMap(PrimaryFacts::replicas));
+    }
+
+    /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
+    private static Optional<Endpoint> namedBeforeAnyOffer(MasterTracker tracker) {
+        List<Endpoint> named = tracker.heard().values().stream()
+                .map(one -> one.view().address())
+                .distinct()
+                .toList();
+        return tracker.standing().isNew() && named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
+    }
+
+    private static List<ConnectionStatus> concerning(ServiceName service, List<ConnectionStatus> all) {
+        return all.stream()
+                .filter(one -> one.services().contains(service))
+                .sorted(Comparator.comparing(ConnectionStatus::address))
+                .toList();
+    }
+
+    /** Returns the risks, those of the Sentinels first. */
+    List<FailoverRisk> risks() {
+        return Stream.concat(
+                        new SentinelRisks(this).all(), primary.stream().flatMap(at -> new ReplicaRisks(this, at).all()))
+                .toList();
+    }
+
+    /** Returns the replicas that are connected to the primary. */
+    List<Endpoint> linkedReplicas() {
+        return servers.stream()
+                .map(ConnectionStatus::address)
+                .filter(server -> roles.get(server) instanceof RedisRole.Replica replica
+                        && replica.linked()
+                        && primary.equals(Optional.of(replica.of())))
+                .toList();
+    }
+
+    /** Returns the Sentinels of whose facts the test holds, sorted by address. */
+    List<Endpoint> sentinelsThat(Predicate<SentinelFacts> test) {
+        return said.entrySet().stream()
+                .filter(one -> test.test(one.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.health.sentinel.risks;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault that endangers the next failover of a service.
+ *
+ * @param subject tells the risk from the service's other risks
+ * @param title the fault and its place
+ * @param next the remedy
+ * @param patience how long the fault must last before it is reported
+ * @param backend the backend whose failed check or drain would explain the fault
+ */
+record FailoverRisk(
+        String subject, String title, String why, String next, Duration patience, Optional<BackendId> backend) {
+    // Sentinels greet each other every 2 s, and a replica connects anew every second.
+    private static final Duration USUAL = Duration.ofSeconds(5);
+    // Sentinels learn of replicas, and correct their roles, every 10 s.
+    private static final Duration SENTINELS_ROUND = Duration.ofSeconds(12);
+
+    FailoverRisk(String subject, String title, String why, String next) {
+        this(subject, title, why, next, USUAL, Optional.empty());
+    }
+
+    /** Returns this risk for a fault that the Sentinels mend by themselves after a start or a failover. */
+    FailoverRisk afterSentinelsRound() {
+        return after(SENTINELS_ROUND);
+    }
+
+    FailoverRisk after(Duration wait) {
+        return new FailoverRisk(subject, title, why, next, wait, backend);
+    }
+
+    FailoverRisk about(@Nullable BackendId server) {
+        return new FailoverRisk(subject, title, why, next, patience, Optional.ofNullable(server));
+    }
+
+    Cause cause(ServiceName service, Instant since) {
+        return new Cause(
+                CauseKind.FAILOVER,
+                service + " " + subject,
+                Condition.TROUBLE,
+                title,
+                subject.equals(StalledFailover.SUBJECT) ? "" : "the next failover of " + service + " may fail",
+                why,
+                next,
+                since,
+                new Cause.About(
+                        Optional.empty(),
+                        Optional.of(service.value()),
+                        backend.map(id -> id.endpoint().toString())),
+                List.of());
+    }
+
+    /** Lists addresses in a sentence. */
+    static String list(Collection<Endpoint> addresses) {
+        return addresses.stream().map(Endpoint::toString).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,175 @@
+package org.bolabaden.outrider.health.sentinel.risks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.redis.ConnectionError;
+
+/** Finds what keeps the Sentinels of a service from replacing its primary. Pure. */
+final class SentinelRisks {
+    private static final String MAJORITY = "majority";
+    // One pause or step of the clock causes 30 s of TILT, which end by themselves.
+    private static final Duration LASTING_TILT = Duration.ofSeconds(35);
+
+    private final FailoverReadiness known;
+    private final String master;
+
+    /** The Sentinels that answer and monitor the master, by address. */
+    private final Map<Endpoint, SentinelId> working = new TreeMap<>();
+
+    SentinelRisks(FailoverReadiness known) {
+        this.known = known;
+        master = known.followed().master();
+        known.sentinels().stream()
+                .filter(one -> known.said().containsKey(one.address()))
+                .forEach(one -> one.id().ifPresent(id -> working.put(one.address(), id)));
+    }
+
+    /** Returns the risks. Sentinels that share an id also disturb the others, so nothing more is said about those. */
+    Stream<FailoverRisk> all() {
+        List<FailoverRisk> shared = sharedIds().toList();
+        List<FailoverRisk> missing = missing().toList();
+        if (!shared.isEmpty()) {
+            return Stream.concat(missing.stream(), shared.stream());
+        }
+        boolean explained = missing.stream().anyMatch(risk -> risk.subject().equals(MAJORITY));
+        return Stream.concat(
+                missing.stream(),
+                known.primary()
+                        .map(this::ofWorking)
+                        .orElseGet(() -> explained ? Stream.empty() : new StalledFailover(known).risk().stream()));
+    }
+
+    private Stream<FailoverRisk> missing() {
+        List<ConnectionStatus> missing = known.sentinels().stream()
+                .filter(one -> known.followed().sentinels().contains(one.address()))
+                .filter(one -> !working.containsKey(one.address()))
+                .toList();
+        int all = working.size() + missing.size();
+        if (!missing.isEmpty() && working.size() <= all / 2) {
+            return Stream.of(new FailoverRisk(
+                    MAJORITY,
+                    "the Sentinels of " + known.followed().service() + " have no majority",
+                    working.size() + " of " + all + " work; "
+                            + missing.stream().map(SentinelRisks::reason).collect(Collectors.joining("; ")),
+                    remedy(missing.getFirst())));
+        }
+        return missing.stream()
+                .filter(one -> one.up() || !isHostDown(one.address().host()))
+                .map(one -> new FailoverRisk(
+                        "sentinel " + one.address(),
+                        "the Sentinel at " + one.address()
+                                + (one.up() ? " does not monitor " + master : " does not answer"),
+                        reason(one),
+                        remedy(one)));
+    }
+
+    private static String reason(ConnectionStatus sentinel) {
+        return sentinel.address() + ": " + sentinel.reason().orElse("it names no primary");
+    }
+
+    private String remedy(ConnectionStatus sentinel) {
+        if (sentinel.up()) {
+            return "Give 'sentinel monitor' at " + sentinel.address() + " and 'master' in services.yaml the same name.";
+        }
+        return sentinel.reason().filter(ConnectionError::isRefusedLogin).isPresent()
+                ? "Give the Sentinel at " + sentinel.address()
+                        + " the password that services.yaml names for the Sentinels."
+                : "Start the Sentinel at " + sentinel.address()
+                        + ". If it runs, look at its 'bind' and at that host's firewall.";
+    }
+
+    /** Returns true if the host's Redis does not answer either. The causes of its backend or its node then tell of the fault. */
+    private boolean isHostDown(String host) {
+        List<ConnectionStatus> there = known.servers().stream()
+                .filter(server -> server.address().host().equals(host))
+                .toList();
+        return !there.isEmpty() && there.stream().noneMatch(ConnectionStatus::up);
+    }
+
+    private Stream<FailoverRisk> sharedIds() {
+        Map<SentinelId, List<Endpoint>> byId = new LinkedHashMap<>();
+        working.entrySet().stream()
+                .filter(one -> known.followed().sentinels().contains(one.getKey()))
+                .forEach(one -> byId.computeIfAbsent(one.getValue(), _ -> new ArrayList<>())
+                        .add(one.getKey()));
+        return byId.values().stream()
+                .filter(same -> same.size() > 1)
+                .map(same -> new FailoverRisk(
+                        "id " + same.getFirst(),
+                        "the Sentinels at " + FailoverRisk.list(same) + " have the same id",
+                        "they count as one Sentinel; a copied sentinel.conf brings its 'sentinel myid' along",
+                        "Stop the Sentinel at " + same.getLast()
+                                + ", delete the line 'sentinel myid' from its sentinel.conf, and start it."
+                                + " If these addresses lead to one Sentinel, list only one in services.yaml."));
+    }
+
+    /** Returns the risks of the Sentinels that answer. One that is wrong about the primary hears no greeting of the others either. */
+    private Stream<FailoverRisk> ofWorking(Endpoint primary) {
+        Map<Endpoint, SentinelFacts> watching = new TreeMap<>();
+        List<FailoverRisk> risks = new ArrayList<>();
+        new TreeMap<>(known.said())
+                .forEach((at, said) -> aboutPrimary(at, said.view(), primary)
+                        .ifPresentOrElse(risks::add, () -> watching.put(at, said)));
+        watching.keySet().retainAll(working.keySet());
+        watching.forEach((at, said) -> withoutReplicas(at, said).ifPresent(risks::add));
+        known.sentinelsThat(said -> said.timers().tilt()).forEach(at -> risks.add(tilted(at)));
+        SentinelVotes votes = new SentinelVotes(known.followed(), primary, working, watching);
+        return Stream.concat(risks.stream(), votes.risks());
+    }
+
+    private static FailoverRisk tilted(Endpoint sentinel) {
+        return new FailoverRisk(
+                        "tilt " + sentinel,
+                        "the Sentinel at " + sentinel + " stays in TILT mode",
+                        "its process keeps pausing or its clock keeps jumping, and it calls no primary down meanwhile",
+                        "Look at the load, the disk, the name server and the clock of " + sentinel.host() + ".")
+                .after(LASTING_TILT);
+    }
+
+    private Optional<FailoverRisk> aboutPrimary(Endpoint sentinel, MasterView view, Endpoint primary) {
+        if (!view.names(primary)) {
+            return Optional.of(new FailoverRisk(
+                            "primary " + sentinel,
+                            "the Sentinel at " + sentinel + " monitors another server than the primary",
+                            "it names " + view.address() + ", and the primary is " + primary,
+                            "Stop that Sentinel, write " + primary.host() + " " + primary.port()
+                                    + " into the line 'sentinel monitor' of its sentinel.conf, and start it.")
+                    .afterSentinelsRound());
+        }
+        if (!view.flags().contains(MasterView.Flag.SUBJECTIVELY_DOWN)) {
+            return Optional.empty();
+        }
+        return Optional.of(new FailoverRisk(
+                "login " + sentinel,
+                "the Sentinel at " + sentinel + " takes the healthy primary for down",
+                primary + " answers this node, so that Sentinel has a wrong auth-pass, or does not reach it",
+                "Send 'SENTINEL SET " + master + " auth-pass PASSWORD' to " + sentinel
+                        + ", with the primary's password. If that does not help, open " + primary + " to "
+                        + sentinel.host() + "."));
+    }
+
+    private Optional<FailoverRisk> withoutReplicas(Endpoint sentinel, SentinelFacts said) {
+        if (said.replicas() > 0 || known.linkedReplicas().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new FailoverRisk(
+                        "replicas " + sentinel,
+                        "the Sentinel at " + sentinel + " knows no replica",
+                        "it learns the replicas from the primary's answer to INFO, and has not learnt of "
+                                + FailoverRisk.list(known.linkedReplicas()),
+                        "Let the Sentinels' user run INFO on the primary, and do not rename that command.")
+                .afterSentinelsRound());
+    }
+}

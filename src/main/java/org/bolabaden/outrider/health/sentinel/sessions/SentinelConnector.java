@@ -1,0 +1,205 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import io.smallrye.common.annotation.Identifier;
+import io.smallrye.reactive.messaging.connector.InboundConnector;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
+import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.support.internals.VertxLoops;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.redis.ConnectionTarget;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.RedisConnector;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eclipse.microprofile.reactive.messaging.spi.Connector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The incoming connector {@code redis-sentinel}. It puts a {@link ServiceUpdate} on its one channel for everything that
+ * a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to, because the registry
+ * changes at run time.
+ *
+ * <p>All its work runs on one event loop. The channel's buffer is bounded: a signal that does not fit is dropped and
+ * its Sentinel is asked again, so a slow stage gets the present state late instead of a long backlog.
+ */
+@ApplicationScoped
+@Connector("redis-sentinel")
+public class SentinelConnector implements InboundConnector {
+    // The buffer holds twice the signals of twenty masters that fail over at once at three Sentinels.
+    private static final int CAPACITY = 4_096;
+    // The largest answer is that to SENTINEL SENTINELS, with some 600 bytes for each Sentinel.
+    private static final int LARGEST_ANSWER = 1024 * 1024;
+    private static final Duration CONNECTING = Duration.ofSeconds(1);
+
+    private final UpdateBuffer buffer = new UpdateBuffer(CAPACITY);
+    private final Context loop;
+    private final WorkerExecutor nameWorkers;
+    private final WorkerExecutor fileWorkers;
+    private volatile @Nullable Sessions sessions;
+
+    private record Sessions(RedisConnector dialer, SentinelSet sentinels, RoleSet roles) {}
+
+    /** Creates the connector on the stages' event loop. */
+    public SentinelConnector(@Identifier("stages") Vertx vertx) {
+        // Name lookups get their own workers, so that an unreachable name server holds up no other stage.
+        nameWorkers = vertx.createSharedWorkerExecutor("sentinel-resolver", 2);
+        fileWorkers = vertx.createSharedWorkerExecutor("sentinel-files", 1);
+        loop = VertxLoops.newContext(vertx);
+    }
+
+    @Override
+    public Flow.Publisher<? extends Message<?>> getPublisher(Config config) {
+        return buffer;
+    }
+
+    /**
+     * Starts the connector; it connects to no server before {@link #follow} is called.
+     *
+     * @param addresses which addresses of a host name may be connected to
+     * @param events is told of Sentinels that are lost and found
+     */
+    public void start(AddressRule addresses, EventSink events) {
+        InstantSource clock = InstantSource.system();
+        HostResolver names = new HostResolver(
+                nameWorkers,
+                host -> addresses.require(
+                        host, HostResolver.Lookup.ofTheMachine().of(host)),
+                clock);
+        RedisConnector dialer =
+                new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new OpenServers(events));
+        sessions = new Sessions(
+                dialer,
+                new SentinelSet(dialer, names, buffer, clock, events),
+                new RoleSet(dialer, names, buffer, clock));
+    }
+
+    /**
+     * Listens to the Sentinels of these services, and asks their backends, from now on. Returns at once; any thread may
+     * call it.
+     *
+     * @param urgent the services whose primary may change soon
+     * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
+     */
+    public void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
+        Sessions all = sessions;
+        if (all != null) {
+            List<WatchedService> wanted = List.copyOf(watches);
+            loop.runOnContext(ignored -> {
+                all.sentinels().follow(wanted, urgent);
+                all.roles().follow(wanted, urgent, offered);
+            });
+        }
+    }
+
+    /**
+     * Makes the service's Sentinels begin a failover although the primary is up. The new primary is proven as usual.
+     *
+     * @return completes when a Sentinel has begun; fails with the last refusal, such as that no replica is fit
+     */
+    CompletionStage<Void> failover(ServiceName service) {
+        return onLoop(all -> all.sentinels().failover(service));
+    }
+
+    /**
+     * Runs the action on a new connection to the server, and closes it. Up to two addresses of a host name are tried.
+     */
+    <T> CompletionStage<T> use(ConnectionTarget place, Function<RedisConnection, Future<T>> what) {
+        return onLoop(all -> all.dialer()
+                .dial(place, 0, CONNECTING)
+                .recover(failed -> all.dialer().dial(place, 1, CONNECTING))
+                .compose(link -> what.apply(link).onComplete(done -> link.close())));
+    }
+
+    private <T> CompletionStage<T> onLoop(Function<Sessions, Future<T>> work) {
+        Promise<T> done = Promise.promise();
+        Sessions all = sessions;
+        if (all == null) {
+            done.fail("the sidecar is stopping");
+        } else {
+            loop.runOnContext(ignored -> work.apply(all).onComplete(done));
+        }
+        return done.future().toCompletionStage();
+    }
+
+    /** Returns the state of the connection to each Sentinel. */
+    public List<ConnectionStatus> sentinels() {
+        return Optional.ofNullable(sessions)
+                .map(all -> all.sentinels().reached())
+                .orElse(List.of());
+    }
+
+    /** Returns the state of the connection to each Redis server. */
+    public List<ConnectionStatus> servers() {
+        return Optional.ofNullable(sessions).map(all -> all.roles().reached()).orElse(List.of());
+    }
+
+    /** Returns how many replicas each offered primary needs to take a write; empty for a primary that does not say. */
+    public Map<Endpoint, Optional<MinReplicas>> minReplicas() {
+        return facts().entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().minReplicas()));
+    }
+
+    /** What the offered primaries have said about themselves, by address. */
+    public Map<Endpoint, PrimaryFacts> facts() {
+        return Optional.ofNullable(sessions).map(all -> all.roles().facts()).orElse(Map.of());
+    }
+
+    /** Returns what each connected Sentinel has said about the service's master. */
+    public Map<Endpoint, SentinelFacts> sentinelFacts(ServiceName service) {
+        return Optional.ofNullable(sessions)
+                .map(all -> all.sentinels().facts(service))
+                .orElse(Map.of());
+    }
+
+    /** Returns the replicas whose {@code replica-priority} is 0. */
+    public Set<Endpoint> unpromotable() {
+        return Optional.ofNullable(sessions)
+                .map(all -> all.roles().unpromotable())
+                .orElse(Set.of());
+    }
+
+    /** Returns how many signals were dropped since the start because the buffer was full. */
+    public long dropped() {
+        return buffer.refused();
+    }
+
+    /** Closes all connections to Sentinels and Redis servers. */
+    @PreDestroy
+    public void stop() {
+        Sessions all = sessions;
+        sessions = null;
+        if (all != null) {
+            loop.runOnContext(ignored -> {
+                all.sentinels().close();
+                all.roles().close();
+            });
+        }
+        nameWorkers.close();
+        fileWorkers.close();
+    }
+}

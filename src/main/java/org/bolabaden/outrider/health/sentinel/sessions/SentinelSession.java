@@ -1,0 +1,418 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEvents;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.redis.ConnectionError;
+import org.bolabaden.outrider.support.redis.ConnectionTarget;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.RedisConnector;
+import org.bolabaden.outrider.support.redis.RedisProtocolException;
+import org.bolabaden.outrider.support.redis.RedisRefusedException;
+import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Listens to one Sentinel and asks for its view of each master: after subscribing, after each event, every second, and
+ * more often when a primary may change soon. Subscribing comes first, so that no event is missed.
+ *
+ * <p>The session has two connections: one is subscribed, the other asks. A stopped Sentinel keeps both open and says
+ * nothing, so a question without an answer in a second closes both. The subscribed connection gets a PING every five
+ * seconds.
+ *
+ * <p>While nothing happens, four of five rounds ask only {@code SENTINEL MASTER}, because the Sentinel also publishes
+ * everything that the other questions tell.
+ *
+ * <p>Confined to its event loop.
+ */
+final class SentinelSession {
+    static final Duration CALM = Duration.ofSeconds(1);
+    static final Duration URGENT = Duration.ofMillis(200);
+    private static final Duration THOROUGHLY = Duration.ofSeconds(5);
+    private static final Duration CONNECT = Duration.ofSeconds(1);
+    private static final Duration ANSWER = Duration.ofSeconds(1);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    // A server that breaks the protocol is not a Sentinel and will hardly become one, so it is retried rarely.
+    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
+    // Only a connection that lasts this long resets the backoff; else a Sentinel that answers and hangs up is redialled
+    // without a pause.
+    private static final Duration STEADY = Duration.ofSeconds(5);
+
+    private final ConnectionTarget place;
+    private final RedisConnector dialer;
+    private final SentinelSet listener;
+    private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
+
+    private final ReplicaQuestion replicas = new ReplicaQuestion();
+    private Set<String> masters = Set.of();
+    private Set<ServiceName> urgent = Set.of();
+    private int failedAttempts;
+    private @Nullable RedisConnection events;
+    private @Nullable RedisConnection questions;
+    private @Nullable SentinelId id;
+    // Numbers the present connections, so that late results of earlier connections are dropped.
+    private int generation;
+    private boolean useful;
+    private Deadline steadyFrom = Deadline.now();
+    private boolean asking;
+    private boolean askAgain;
+    private boolean tilt;
+    private boolean subscriptionRefused;
+    private long ticker;
+    private Deadline nextQuestion = Deadline.now();
+    private Deadline nextPing = Deadline.now();
+    private boolean closed;
+
+    SentinelSession(ConnectionTarget place, RedisConnector dialer, SentinelSet listener) {
+        this.place = place;
+        this.dialer = dialer;
+        this.listener = listener;
+        awaitTick();
+    }
+
+    ConnectionTarget place() {
+        return place;
+    }
+
+    /** Returns the Sentinel's id, or empty while it is not connected. */
+    Optional<SentinelId> id() {
+        return Optional.ofNullable(id);
+    }
+
+    /**
+     * Sets the masters that the Sentinel is asked about.
+     *
+     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@code CutOffWatch} relies
+     */
+    void about(Set<String> wanted, Set<ServiceName> soon) {
+        boolean more = !masters.containsAll(wanted);
+        boolean sooner = !urgent.containsAll(soon);
+        masters = Set.copyOf(wanted);
+        urgent = soon;
+        othersByMaster.keySet().retainAll(masters);
+        if (sooner) {
+            dialer.vertx().cancelTimer(ticker);
+            awaitTick();
+        }
+        if (more || sooner) {
+            ask();
+        }
+    }
+
+    void connect() {
+        if (closed) {
+            return;
+        }
+        int own = ++generation;
+        Future<RedisConnection> first = dialer.dial(place, own, CONNECT);
+        Future<RedisConnection> second = dialer.dial(place, own, CONNECT);
+        Future.join(first, second).onComplete(done -> {
+            if (closed || own != generation || done.failed()) {
+                first.onSuccess(RedisConnection::close);
+                second.onSuccess(RedisConnection::close);
+                if (!closed && own == generation) {
+                    lost(own, done.cause());
+                }
+                return;
+            }
+            connected(own, first.result(), second.result());
+        });
+    }
+
+    private void connected(int own, RedisConnection subscribed, RedisConnection asked) {
+        events = subscribed;
+        questions = asked;
+        steadyFrom = Deadline.after(STEADY);
+        subscribed.listen(message -> heard(own, message), why -> lost(own, why));
+        asked.listen(message -> {}, why -> lost(own, why));
+        asked.ask(ANSWER, "SENTINEL", "MYID")
+                .onFailure(fault -> lost(own, fault))
+                .onSuccess(answer -> identified(own, subscribed, answer.text()));
+    }
+
+    private void identified(int own, RedisConnection subscribed, String name) {
+        if (own != generation) {
+            return;
+        }
+        if (!SentinelId.isValid(name)) {
+            lost(own, new RedisProtocolException("it is no sentinel"));
+            return;
+        }
+        id = new SentinelId(name);
+        nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
+        subscribed
+                .ask(ANSWER, "PSUBSCRIBE", "*")
+                .onSuccess(answer -> subscribed(own))
+                .onFailure(fault -> notSubscribed(own, fault));
+    }
+
+    private void subscribed(int own) {
+        if (own == generation) {
+            tilt = false;
+            subscriptionRefused = false;
+            ask();
+        }
+    }
+
+    /** Handles a failed subscription. If the login lacks the permission, the Sentinel is still asked every second. */
+    private void notSubscribed(int own, Throwable fault) {
+        if (!(fault instanceof RedisRefusedException refused) || !refused.code().equals("NOPERM")) {
+            lost(own, fault);
+        } else if (own == generation) {
+            subscriptionRefused = true;
+            listener.deaf(this, String.valueOf(refused.getMessage()));
+            ask();
+        }
+    }
+
+    private void heard(int own, List<String> message) {
+        if (own == generation && message.size() == 4) {
+            published(message.get(2), message.get(3));
+        }
+    }
+
+    private void published(String channel, String payload) {
+        SentinelEvents.parse(channel, payload).ifPresent(event -> {
+            if (event instanceof SentinelEvent.Tilt now) {
+                tilt = now.on();
+            }
+            listener.heard(this, event);
+        });
+        ask();
+    }
+
+    /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
+    private void awaitTick() {
+        ticker = dialer.vertx().setTimer(Cadence.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
+            awaitTick();
+            tick();
+        });
+    }
+
+    private void tick() {
+        RedisConnection subscribed = events;
+        if (subscribed == null || id == null) {
+            return;
+        }
+        boolean thorough = nextPing.hasPassed();
+        if (thorough) {
+            nextPing = Deadline.after(THOROUGHLY.minus(URGENT));
+            ping(generation, subscribed);
+        }
+        if (nextQuestion.hasPassed()) {
+            ask(thorough
+                    || !urgent.isEmpty()
+                    || tilt
+                    || subscriptionRefused
+                    || !othersByMaster.keySet().containsAll(masters));
+        }
+    }
+
+    /** Pings the subscribed connection. A refusal also counts as a sign of life. */
+    private void ping(int own, RedisConnection subscribed) {
+        subscribed.ask(ANSWER, "PING").onFailure(fault -> {
+            if (!(fault instanceof RedisRefusedException)) {
+                lost(own, fault);
+            }
+        });
+    }
+
+    /**
+     * Makes the Sentinel begin a failover although the primary is up ({@code SENTINEL FAILOVER}).
+     *
+     * @return completes when the failover has begun; fails if the Sentinel is not connected or refuses
+     */
+    Future<Void> failover(String master) {
+        RedisConnection link = questions;
+        return link == null || id == null
+                ? Future.failedFuture("sentinel " + place.address() + " is not connected")
+                : link.ask(ANSWER, "SENTINEL", "FAILOVER", master).mapEmpty();
+    }
+
+    /** Asks about every master now, or once more when the answers to the questions under way are in. */
+    void ask() {
+        ask(true);
+    }
+
+    private void ask(boolean thorough) {
+        RedisConnection link = questions;
+        if (link == null || id == null) {
+            return;
+        }
+        if (asking) {
+            askAgain = true;
+            return;
+        }
+        asking = true;
+        askAgain = false;
+        nextQuestion = Deadline.after(URGENT);
+        int own = generation;
+        List<Future<?>> answers = new ArrayList<>();
+        if (thorough) {
+            answers.add(link.ask(ANSWER, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
+        }
+        masters.forEach(master -> answers.add(thorough ? ask(own, link, master) : askBriefly(own, link, master)));
+        Future.join(answers).onComplete(done -> {
+            if (own == generation) {
+                asking = false;
+                if (askAgain) {
+                    ask();
+                }
+            }
+        });
+    }
+
+    /**
+     * Reports a start or end of TILT mode that no event announced. A lasting TILT is reported again, because each
+     * report expires.
+     */
+    private void informed(int own, String info) {
+        ReplyParser.tilt(info).filter(on -> own == generation && (on || tilt)).ifPresent(on -> {
+            tilt = on;
+            listener.heard(this, new SentinelEvent.Tilt(on));
+        });
+    }
+
+    private Future<?> ask(int own, RedisConnection link, String master) {
+        Future<Reply> view = link.ask(ANSWER, "SENTINEL", "MASTER", master);
+        Future<Reply> address = link.ask(ANSWER, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
+        Future<Reply> others = link.ask(ANSWER, "SENTINEL", "SENTINELS", master);
+        return Future.join(view, address, others).onComplete(done -> {
+            if (own != generation) {
+                return;
+            }
+            if (view.succeeded()) {
+                answered(own, link, master, view.result(), known(address), known(others));
+            } else if (view.cause() instanceof RedisRefusedException refused
+                    && String.valueOf(refused.getMessage()).contains("No such master")) {
+                useful();
+                listener.unknown(this, master);
+            } else {
+                lost(own, view.cause());
+            }
+        });
+    }
+
+    /**
+     * Asks only for the master's view. If the view shows any trouble, it is dropped and all questions are asked,
+     * because during a failover the view alone may name the wrong address.
+     */
+    private Future<?> askBriefly(int own, RedisConnection link, String master) {
+        return link.ask(ANSWER, "SENTINEL", "MASTER", master).andThen(view -> {
+            if (own != generation) {
+                return;
+            }
+            if (view.failed() && !(view.cause() instanceof RedisRefusedException)) {
+                lost(own, view.cause());
+                return;
+            }
+            Map<SentinelId, Endpoint> others = othersByMaster.get(master);
+            Optional<MasterView> calm = Optional.ofNullable(known(view))
+                    .map(reply -> ReplyParser.pairs(reply.words()))
+                    .filter(fields -> "master".equals(fields.get("flags")))
+                    .flatMap(fields -> ReplyParser.master(fields, List.of()));
+            if (calm.isPresent() && others != null) {
+                listener.viewed(this, master, calm.get(), others);
+            } else {
+                askAgain = true;
+            }
+        });
+    }
+
+    /** Returns the reply, or null if the question failed, as it does for a login without the permission. */
+    private static @Nullable Reply known(AsyncResult<Reply> answer) {
+        return answer.succeeded() ? answer.result() : null;
+    }
+
+    private void answered(
+            int own, RedisConnection link, String master, Reply view, @Nullable Reply address, @Nullable Reply others) {
+        Map<String, String> fields = ReplyParser.pairs(view.words());
+        Optional<MasterView> seen = ReplyParser.master(fields, address == null ? List.of() : address.words());
+        if (seen.isEmpty() && fields.getOrDefault("ip", "?").isEmpty()) {
+            useful();
+            listener.nowhere(this, master);
+            return;
+        }
+        if (seen.isEmpty()) {
+            lost(own, new RedisProtocolException("its answer to SENTINEL MASTER is not understood"));
+            return;
+        }
+        useful();
+        List<List<String>> lists = others == null ? List.of() : others.lists();
+        List<Map<String, String>> sentinels =
+                lists.stream().map(ReplyParser::pairs).toList();
+        Map<SentinelId, Endpoint> named = ReplyParser.others(sentinels);
+        othersByMaster.put(master, named);
+        listener.viewed(this, master, seen.get(), named);
+        Optional<List<Map<String, String>>> peers = others == null ? Optional.empty() : Optional.of(sentinels);
+        replicas.ask(link, master, seen.get(), ReplyParser.number(fields, "num-slaves"))
+                .onSuccess(watched -> {
+                    if (own == generation) {
+                        listener.learned(this, master, SentinelFacts.of(seen.get(), fields, peers, watched, tilt));
+                    }
+                });
+    }
+
+    /** Reports the Sentinel as up once it answers a question; a login that may only subscribe is of no use. */
+    private void useful() {
+        if (!useful) {
+            useful = true;
+            id().ifPresent(known -> listener.up(this, known));
+        }
+    }
+
+    /** Closes both connections and reconnects, at once if they had worked for a while. */
+    private void lost(int own, Throwable why) {
+        if (own != generation || closed) {
+            return;
+        }
+        hangUp();
+        boolean steady = useful && steadyFrom.hasPassed();
+        failedAttempts = steady ? 0 : failedAttempts + 1;
+        useful = false;
+        listener.down(this, ConnectionError.why(why));
+        Duration longest = why instanceof RedisProtocolException ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR : LONGEST_WAIT;
+        Duration wait = ReconnectPause.after(
+                failedAttempts, longest, ThreadLocalRandom.current().nextDouble());
+        dialer.vertx().setTimer(Math.max(1, wait.toMillis()), fired -> connect());
+    }
+
+    private void hangUp() {
+        generation++;
+        id = null;
+        othersByMaster.clear();
+        asking = false;
+        RedisConnection first = events;
+        RedisConnection second = questions;
+        events = null;
+        questions = null;
+        if (first != null) {
+            first.close();
+        }
+        if (second != null) {
+            second.close();
+        }
+    }
+
+    void close() {
+        closed = true;
+        dialer.vertx().cancelTimer(ticker);
+        hangUp();
+    }
+}

@@ -1,0 +1,165 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Elections that each lack one rule: the model must catch every one. */
+enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> {
+    /** Believes an epoch before the one that was decided at. */
+    WITHOUT_THE_EPOCH_RULE {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            CurrentPrimary standing = now.standing();
+            return FailoverRules.decide(
+                    standing(
+                            now,
+                            new CurrentPrimary(standing.primary(), Epoch.ZERO, standing.since(), false, "", Map.of())),
+                    listed);
+        }
+    },
+    /** Believes a single sentinel. */
+    WITH_A_MAJORITY_OF_ONE {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            return FailoverRules.decide(sized(now, 1), listed);
+        }
+    },
+    /** Counts only those that are heard. */
+    WITH_A_MAJORITY_OF_THE_HEARD {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            return FailoverRules.decide(sized(now, now.voices().size()), listed);
+        }
+    },
+    /** Counts every sentinel that it hears, member or not. */
+    WITH_ANYBODY_A_MEMBER {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            SentinelQuorum roster =
+                    roster(now, now.heard().keySet(), now.roster().size());
+            return FailoverRules.decide(
+                    new FailoverInput(roster, now.heard(), now.roles(), now.standing(), now.now()), listed);
+        }
+    },
+    /** Takes every listed server for a master, without asking ROLE. */
+    WITHOUT_ROLE {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            Map<Endpoint, Roles.Answer> all = new HashMap<>();
+            listed.forEach(one -> all.put(one, new Roles.Answer(new RedisRole.Master(), now.now())));
+            return FailoverRules.decide(roles(now, all), listed);
+        }
+    },
+    /** Believes an answer of ROLE for good. */
+    WITH_STALE_ROLES {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            Map<Endpoint, Roles.Answer> all = new HashMap<>();
+            now.roles().answers().forEach((one, role) -> all.put(one, new Roles.Answer(role.role(), now.now())));
+            return FailoverRules.decide(roles(now, all), listed);
+        }
+    },
+    /** Offers any listed server that reports the role master. */
+    BY_ROLE_ALONE {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            return now.roles().answers().keySet().stream()
+                    .filter(one -> listed.contains(one)
+                            && now.saysMaster(one)
+                            && !now.standing().is(one))
+                    .findFirst()
+                    .<FailoverDecision>map(one ->
+                            new FailoverDecision.Offer(one, now.standing().epoch(), false, "it says so"))
+                    .orElse(new FailoverDecision.Keep("nobody says so"));
+        }
+    },
+    /** Follows a failover that one sentinel leads, without counting its votes. */
+    WITHOUT_COUNTING_VOTES {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            return now.voices().stream()
+                    .flatMap(voice -> voice.attempt().stream())
+                    .filter(attempt -> attempt.epoch().after(now.standing().epoch()))
+                    .flatMap(attempt -> attempt
+                            .replica()
+                            .filter(one -> listed.contains(one) && now.saysMaster(one))
+                            .map(one -> new FailoverDecision.Offer(one, attempt.epoch(), true, "a sentinel leads it"))
+                            .stream())
+                    .findFirst()
+                    .<FailoverDecision>map(offer -> offer)
+                    .orElseGet(() -> FailoverRules.decide(now, listed));
+        }
+    },
+    /** Never goes from one to another at one epoch: a failover that was voted for and given up never ends. */
+    WITHOUT_SUCCESSION {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            FailoverDecision ruling = FailoverRules.decide(now, listed);
+            return ruling instanceof FailoverDecision.Offer offer
+                            && now.standing().primary().isPresent()
+                            && !offer.epoch().after(now.standing().epoch())
+                    ? new FailoverDecision.Keep("not later")
+                    : ruling;
+        }
+    },
+    /** Never follows Sentinels whose epochs began again. */
+    WITHOUT_PROMOTIONS_BY_HAND {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            FailoverDecision ruling = FailoverRules.decide(now, listed);
+            return ruling.reason().contains("the former primary is gone") ? new FailoverDecision.Keep("no") : ruling;
+        }
+    },
+    /** Does not remember which servers were replaced. */
+    WITHOUT_STALE_SERVERS {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            return FailoverRules.decide(standing(now, now.standing().withoutStale(any -> true)), listed);
+        }
+    },
+    /** Waits for ever for the sentinel that names the latest epoch. */
+    WITHOUT_OUTLIERS {
+        @Override
+        public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
+            Map<SentinelId, Sentinel> level = new HashMap<>(now.heard());
+            level.replaceAll((id, one) -> new Sentinel(
+                    one.address(),
+                    one.others(),
+                    one.view(),
+                    one.since(),
+                    Optional.empty(),
+                    one.clock(),
+                    one.votes(),
+                    one.attempt(),
+                    one.tilt()));
+            return FailoverRules.decide(
+                    new FailoverInput(now.roster(), level, now.roles(), now.standing(), now.now()), listed);
+        }
+    };
+
+    private static FailoverInput standing(FailoverInput now, CurrentPrimary standing) {
+        return new FailoverInput(now.roster(), now.heard(), now.roles(), standing, now.now());
+    }
+
+    private static FailoverInput roles(FailoverInput now, Map<Endpoint, Roles.Answer> answers) {
+        Roles roles = new Roles(answers, now.roles().listening(), now.now());
+        return new FailoverInput(now.roster(), now.heard(), roles, now.standing(), now.now());
+    }
+
+    private static FailoverInput sized(FailoverInput now, int size) {
+        SentinelQuorum roster = roster(now, now.roster().members(), size);
+        return new FailoverInput(roster, now.heard(), now.roles(), now.standing(), now.now());
+    }
+
+    private static SentinelQuorum roster(FailoverInput now, Set<SentinelId> members, int size) {
+        SentinelQuorum roster = now.roster();
+        return new SentinelQuorum(members, size, roster.named(), roster.reported(), roster.places());
+    }
+}

@@ -1,0 +1,429 @@
+package org.bolabaden.outrider.health.sentinel.risks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.answers.WatchedReplica;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
+import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Three hosts with a Redis and a Sentinel each, as the installer sets them up, and one fault at a time. */
+class FailoverRisksTest {
+    private static final ServiceName SERVICE = new ServiceName("redis-main");
+    private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
+    private static final SentinelFacts.Timers CALM = new SentinelFacts.Timers(false, false, 2_000, 30_000);
+
+    private final Map<Endpoint, SentinelId> ids = new TreeMap<>();
+    private final Map<Endpoint, SentinelFacts> said = new HashMap<>();
+    private final Map<Endpoint, RedisRole> roles = new HashMap<>();
+    private final Map<Endpoint, String> silent = new HashMap<>();
+    private final Set<Endpoint> unpromotable = new HashSet<>();
+    private final List<Endpoint> attached = new ArrayList<>();
+    private final List<Endpoint> servers = new ArrayList<>();
+    private boolean refusingLogins;
+    private final List<Endpoint> lagging = new ArrayList<>();
+    private long fullCopies;
+
+    @BeforeEach
+    void threeHosts() {
+        hosts(sentinel(1), sentinel(2), sentinel(3));
+    }
+
+    private void hosts(Endpoint... sentinels) {
+        Stream.of(ids, said, roles).forEach(Map::clear);
+        Stream.of(attached, servers).forEach(List::clear);
+        for (int host = 1; host <= sentinels.length; host++) {
+            ids.put(sentinels[host - 1], id(host));
+            servers.add(redis(host));
+            roles.put(redis(host), host == 1 ? new RedisRole.Master() : new RedisRole.Replica(redis(1), true));
+        }
+        attached.addAll(servers.subList(1, servers.size()));
+        ids.keySet().forEach(at -> says(at, healthy(), sentinels.length / 2 + 1, peersOf(at)));
+    }
+
+    private static Endpoint redis(int host) {
+        return new Endpoint("10.8.0." + host, 6380);
+    }
+
+    private static Endpoint sentinel(int host) {
+        return new Endpoint("10.8.0." + host, 26379);
+    }
+
+    private static SentinelId id(int number) {
+        return new SentinelId(Integer.toString(number).repeat(40));
+    }
+
+    private static MasterView healthy() {
+        return new MasterView(redis(1), Epoch.ZERO, Set.of());
+    }
+
+    private List<SentinelFacts.Peer> peersOf(Endpoint at, SentinelFacts.Peer... changed) {
+        Map<SentinelId, SentinelFacts.Peer> peers = new HashMap<>();
+        ids.forEach((address, id) -> peers.put(id, new SentinelFacts.Peer(id, address, false)));
+        peers.remove(ids.get(at));
+        Stream.of(changed).forEach(peer -> peers.put(peer.id(), peer));
+        return List.copyOf(peers.values());
+    }
+
+    private void says(Endpoint at, MasterView view, int quorum, List<SentinelFacts.Peer> peers) {
+        said.put(at, new SentinelFacts(view, quorum, attached.size(), Optional.of(peers), List.of(), CALM));
+    }
+
+    private void stops(Endpoint at, String why) {
+        silent.put(at, why);
+        said.remove(at);
+        roles.remove(at);
+    }
+
+    private ConnectionStatus status(Endpoint at) {
+        return new ConnectionStatus(
+                at,
+                Set.of(SERVICE),
+                !silent.containsKey(at),
+                START,
+                Optional.ofNullable(ids.get(at)),
+                Optional.ofNullable(silent.get(at)));
+    }
+
+    private FailoverReadiness readiness() {
+        Map<Endpoint, BackendId> listed = new HashMap<>();
+        servers.forEach(server -> listed.put(server, new BackendId(SERVICE, server)));
+        return new FailoverReadiness(
+                new TrackedMaster(SERVICE, "cache", List.copyOf(ids.keySet()), listed, Optional.empty()),
+                Optional.of(redis(1)).filter(roles::containsKey),
+                ids.keySet().stream().map(this::status).toList(),
+                said,
+                servers.stream().map(this::status).toList(),
+                roles,
+                unpromotable,
+                Optional.of(new AttachedReplicas(attached, 0, refusingLogins, lagging, List.of(0L, fullCopies))));
+    }
+
+    private void assertOneRisk(String... words) {
+        assertThat(readiness().risks())
+                .map(risk -> risk.title() + ": " + risk.why() + ". " + risk.next())
+                .singleElement()
+                .asString()
+                .contains(words);
+    }
+
+    @Test
+    void theInstallersFleetsOfOneToFiveNodesHaveNoRisk() {
+        for (int count = 1; count <= 5; count++) {
+            hosts(IntStream.rangeClosed(1, count)
+                    .mapToObj(FailoverRisksTest::sentinel)
+                    .toArray(Endpoint[]::new));
+
+            assertThat(readiness().risks()).as("%d nodes", count).isEmpty();
+        }
+    }
+
+    @Test
+    void aSentinelThatDoesNotAnswerIsNamed() {
+        stops(sentinel(2), "connection refused");
+
+        assertOneRisk("10.8.0.2:26379 does not answer", "connection refused", "Start the Sentinel");
+    }
+
+    @Test
+    void aDeadHostIsLeftToTheCauseOfItsNodeUntilTheMajorityIsLost() {
+        Stream.of(sentinel(2), redis(2)).forEach(at -> stops(at, "no answer"));
+        assertThat(readiness().risks()).isEmpty();
+
+        Stream.of(sentinel(3), redis(3)).forEach(at -> stops(at, "no answer"));
+        assertOneRisk("have no majority", "1 of 3 work");
+    }
+
+    @Test
+    void sentinelsThatMonitorAnotherNameAreNotCalledStopped() {
+        said.clear();
+
+        assertOneRisk("have no majority", "0 of 3 work", "'master' in services.yaml");
+    }
+
+    @Test
+    void aCopiedIdIsTheOnlyRiskAlthoughTheSentinelsAlsoMissEachOther() {
+        ids.put(sentinel(3), id(2));
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2)));
+
+        assertOneRisk("10.8.0.2:26379, 10.8.0.3:26379 have the same id", "delete the line 'sentinel myid'");
+    }
+
+    @Test
+    void aSentinelThatCannotLogInIsNotBlamedForThePeersThatItHasNotMet() {
+        says(
+                sentinel(2),
+                new MasterView(redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN)),
+                2,
+                List.of());
+
+        assertOneRisk(
+                "takes the healthy primary for down", "'SENTINEL SET cache auth-pass PASSWORD' to 10.8.0.2:26379");
+    }
+
+    @Test
+    void aPrimaryThatOneSentinelMissesHasTooFewVotesAgainstIt() {
+        stops(redis(1), "no answer");
+        roles.put(redis(2), new RedisRole.Replica(redis(1), false));
+        assertThat(readiness().risks()).as("while only this node misses it").isEmpty();
+
+        says(
+                sentinel(2),
+                new MasterView(redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN)),
+                2,
+                peersOf(sentinel(2)));
+
+        assertOneRisk("too few votes", "still answers 10.8.0.1:26379, 10.8.0.3:26379");
+    }
+
+    @Test
+    void sentinelsThatCannotReachEachOtherAreNoGhosts() {
+        stops(redis(1), "connection refused");
+        ids.keySet()
+                .forEach(at -> says(
+                        at,
+                        failed(),
+                        1,
+                        peersOf(at).stream()
+                                .map(peer -> new SentinelFacts.Peer(peer.id(), peer.address(), true))
+                                .toList()));
+
+        assertOneRisk("no Sentinel can be elected", "needs 2 votes and can get 1");
+    }
+
+    @Test
+    void aFailoverWithoutAnObstacleGetsTimeAndThenNamesTheNextAttempt() {
+        stops(redis(1), "connection refused");
+        ids.keySet().forEach(at -> says(at, failed(), 2, peersOf(at)));
+
+        assertThat(causesAfter(11)).isEmpty();
+        assertOneRisk("have promoted no replica", "every 60 s", "+sentinel|replicas");
+    }
+
+    @Test
+    void tiltBesideAHealthyPrimaryIsACauseOnlyIfItDoesNotEndByItself() {
+        said.put(
+                sentinel(2),
+                new SentinelFacts(
+                        healthy(),
+                        2,
+                        2,
+                        Optional.empty(),
+                        List.of(),
+                        new SentinelFacts.Timers(true, false, 2_000, 30_000)));
+
+        assertThat(causesAfter(31)).isEmpty();
+        assertThat(causesAfter(35)).containsExactly("the Sentinel at 10.8.0.2:26379 stays in TILT mode");
+    }
+
+    @Test
+    void aRemovedReplicaThatTheSentinelsRememberIsNoRisk() {
+        said.put(
+                sentinel(2),
+                new SentinelFacts(
+                        healthy(),
+                        2,
+                        3,
+                        Optional.empty(),
+                        List.of(new WatchedReplica(redis(9), Optional.of(WatchedReplica.Flaw.DOWN))),
+                        CALM));
+
+        assertThat(readiness().risks()).isEmpty();
+    }
+
+    @Test
+    void thePrimaryTellsOfAReplicaThatDoesNotAcknowledge() {
+        lagging.addAll(AttachedReplicas.parse(
+                        "slave0:ip=10.8.0.2,port=6380,state=online,offset=7,lag=12\r\nslave1:ip=10.8.0.3,port=6380,state=online,offset=9,lag=1\r\n")
+                .lagging());
+        assertOneRisk("10.8.0.2:6380 has stopped replicating");
+
+        stops(redis(2), "no answer");
+        assertOneRisk("10.8.0.2:6380 is down", "does not replicate");
+    }
+
+    @Test
+    void oneFullCopyForEachReplicaIsNoFaultButMoreAre() {
+        roles.put(redis(2), new RedisRole.Replica(redis(1), false));
+        fullCopies = 2;
+        assertThat(causesAfter(60)).isEmpty();
+
+        fullCopies = 3;
+        assertThat(causesAfter(12)).containsExactly("the replica at 10.8.0.2:6380 does not finish its synchronisation");
+    }
+
+    private static MasterView failed() {
+        return new MasterView(
+                redis(1), Epoch.ZERO, Set.of(MasterView.Flag.SUBJECTIVELY_DOWN, MasterView.Flag.OBJECTIVELY_DOWN));
+    }
+
+    private List<String> causesAfter(int seconds) {
+        FailoverWatch watch = new FailoverWatch();
+        watch.look(List.of(readiness()), START);
+        watch.look(List.of(readiness()), START.plusSeconds(seconds));
+        return watch.causes().stream().map(Cause::title).toList();
+    }
+
+    @Test
+    void aSentinelThatMonitorsLoopbackIsNamed() {
+        says(sentinel(3), new MasterView(new Endpoint("127.0.0.1", 6380), Epoch.ZERO, Set.of()), 2, List.of());
+
+        assertOneRisk("10.8.0.3:26379 monitors another server", "write 10.8.0.1 6380");
+    }
+
+    @Test
+    void anAnnouncedAddressThatThePeersDoNotReachIsOneRisk() {
+        SentinelFacts.Peer inBridge = new SentinelFacts.Peer(id(3), new Endpoint("172.17.0.2", 26379), true);
+        Stream.of(sentinel(1), sentinel(2)).forEach(at -> says(at, healthy(), 2, peersOf(at, inBridge)));
+
+        assertOneRisk("10.8.0.3:26379 announces 172.17.0.2:26379", "announce-ip 10.8.0.3");
+    }
+
+    @Test
+    void aSecondAddressThatThePeersReachIsNoRisk() {
+        says(
+                sentinel(1),
+                healthy(),
+                2,
+                peersOf(sentinel(1), new SentinelFacts.Peer(id(3), new Endpoint("10.9.0.3", 26379), false)));
+
+        assertThat(readiness().risks()).isEmpty();
+    }
+
+    @Test
+    void aFirewallBetweenTwoSentinelsIsNamed() {
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFacts.Peer(id(3), sentinel(3), true)));
+
+        assertOneRisk("10.8.0.2:26379 does not reach the Sentinel at 10.8.0.3:26379");
+    }
+
+    @Test
+    void sentinelsThatHaveNotMetAreNamedUnlessTheLoginMayNotAsk() {
+        says(sentinel(2), healthy(), 2, List.of(new SentinelFacts.Peer(id(1), sentinel(1), false)));
+        assertOneRisk("10.8.0.2:26379 does not know the Sentinel at 10.8.0.3:26379");
+
+        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 2, Optional.empty(), List.of(), CALM));
+        assertThat(readiness().risks()).isEmpty();
+    }
+
+    @Test
+    void aQuorumOfAllSentinelsIsNotReachedWithoutThePrimarysHost() {
+        says(sentinel(2), healthy(), 3, peersOf(sentinel(2)));
+
+        assertOneRisk("its quorum is 3, and 2 Sentinels can vote when the primary's host fails", "quorum 2'");
+    }
+
+    @Test
+    void oneRemedyMendsTheQuorumOfAllSentinels() {
+        List.of(1, 2, 3).forEach(at -> says(sentinel(at), healthy(), 3, peersOf(sentinel(at))));
+
+        assertOneRisk("their quorum is 3", "2' to 10.8.0.1:26379.", "2' to 10.8.0.2:26379.", "2' to 10.8.0.3:26379.");
+    }
+
+    @Test
+    void aRemovedSentinelStillRaisesTheMajority() {
+        says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFacts.Peer(id(4), sentinel(4), true)));
+
+        assertOneRisk("with 10.8.0.4:26379 it needs 3 votes", "'SENTINEL RESET cache'");
+    }
+
+    @Test
+    void twoOfThreeSentinelsOnThePrimarysHostAreTooMany() {
+        hosts(sentinel(1), new Endpoint("10.8.0.1", 26380), sentinel(2));
+
+        assertOneRisk("without 10.8.0.1, 1 of 3 are left");
+    }
+
+    @Test
+    void aSentinelWithoutReplicasIsNamed() {
+        said.put(sentinel(2), new SentinelFacts(healthy(), 2, 0, Optional.empty(), List.of(), CALM));
+
+        assertOneRisk("10.8.0.2:26379 knows no replica");
+    }
+
+    @Test
+    void aReplicaWithoutALinkIsNoRiskWhileItLoadsThePrimarysData() {
+        roles.put(redis(2), new RedisRole.Replica(redis(1), false));
+        assertThat(causesAfter(599)).isEmpty();
+
+        attached.remove(redis(2));
+        assertOneRisk("10.8.0.2:6380 has no link", "Open 10.8.0.1:6380 to 10.8.0.2");
+
+        refusingLogins = true;
+        assertOneRisk("refuses logins", "'CONFIG SET masterauth PASSWORD'");
+    }
+
+    @Test
+    void aServerThatFollowsNoListedPrimaryIsNamed() {
+        roles.put(redis(3), new RedisRole.Master());
+        assertOneRisk("10.8.0.3:6380 is no replica", "'REPLICAOF 10.8.0.1 6380'");
+
+        roles.put(redis(3), new RedisRole.Replica(redis(9), false));
+        assertOneRisk("it replicates 10.8.0.9:6380");
+
+        roles.put(redis(3), new RedisRole.Replica(redis(2), true));
+        assertThat(readiness().risks()).isEmpty();
+    }
+
+    @Test
+    void aReplicaWithAnotherPasswordIsNamed() {
+        stops(redis(3), "refused the login (WRONGPASS): see that the password file has its password");
+
+        assertOneRisk("10.8.0.3:6380 has another password");
+    }
+
+    @Test
+    void aFurtherReplicaIsNoRiskButAListedOneUnderAnotherAddressIs() {
+        attached.add(new Endpoint("172.17.0.2", 6380));
+        assertThat(readiness().risks()).isEmpty();
+
+        attached.remove(redis(3));
+        assertOneRisk("10.8.0.3:6380 announces another address", "172.17.0.2:6380", "replica-announce-ip 10.8.0.3");
+    }
+
+    @Test
+    void aPriorityOfZeroIsARiskOnlyIfNoOtherReplicaIsLeft() {
+        unpromotable.add(redis(3));
+        assertThat(readiness().risks()).isEmpty();
+
+        stops(redis(2), "connection refused");
+        assertOneRisk("replica-priority is 0 at 10.8.0.3:6380");
+    }
+
+    @Test
+    void aRiskBecomesACauseWhenItHasLastedFiveSecondsWithoutABreak() {
+        FailoverWatch watch = new FailoverWatch();
+        stops(sentinel(2), "connection refused");
+
+        watch.look(List.of(readiness()), START);
+        watch.look(List.of(), START.plusSeconds(1));
+        watch.look(List.of(readiness()), START.plusSeconds(2));
+        watch.look(List.of(readiness()), START.plusSeconds(6));
+        assertThat(watch.causes()).isEmpty();
+
+        watch.look(List.of(readiness()), START.plusSeconds(7));
+        assertThat(watch.causes()).singleElement().returns(START.plusSeconds(2), Cause::since);
+    }
+}
