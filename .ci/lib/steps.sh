@@ -59,7 +59,7 @@ test_scripts() {
 }
 
 test_jdk_channels() {
-    test_stage channels unit_tests -Dtest='%regex[.*/probe/\w+Test.class]' -Doutrider.sockets=jdk
+    test_stage channels unit_tests -Dtest='%regex[.*/probe(/engine|/protocols)?/\w+Test.class]' -Doutrider.sockets=jdk
 }
 
 # Where the native executable passes all black-box tests, the JVM build gets those that cover what differs.

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.distribution.DistributionMetrics;
 import org.bolabaden.outrider.config.registry.running.RegistryMetrics;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
-import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.report.notify.VerdictMetrics;
 import org.bolabaden.outrider.report.stages.Stages;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.peers.HostilePeers;
 import org.bolabaden.outrider.fleet.peers.HostileStores;
 import org.bolabaden.outrider.fleet.traefik.HostileTraefik;
 import org.bolabaden.outrider.health.drain.HostileDrains;
-import org.bolabaden.outrider.health.probe.HostileAnswers;
+import org.bolabaden.outrider.health.probe.engine.HostileAnswers;
 import org.bolabaden.outrider.health.sentinel.HostileSentinels;
 import org.bolabaden.outrider.report.api.HostileRequests;
 import org.bolabaden.outrider.report.notify.send.HostileReceivers;

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.sidecar.ProbeDefaults;
 
 /** Checks backends once, all at the same time, without a sidecar. */

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
-import org.bolabaden.outrider.health.probe.ProbeEngine;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 
 /**
  * Schedules early health checks of discovered backends. A large batch is spread over time, since each check may need a

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the default gateways out of the kernel's routing tables as {@code /proc/net} shows them. Pure. */
-final class DefaultRoutes {
+public final class DefaultRoutes {
     private static final int UP = 0x1;
     private static final int GATEWAY = 0x2;
     private static final String NO_MASK = "00000000";
@@ -22,7 +22,7 @@ final class DefaultRoutes {
      *
      * @param littleEndian the machine's byte order
      */
-    static List<InetAddress> ofIpv4(Stream<String> lines, boolean littleEndian) {
+    public static List<InetAddress> ofIpv4(Stream<String> lines, boolean littleEndian) {
         return lines.map(line -> line.strip().split("\\s+"))
                 .filter(fields -> fields.length >= 8 && fields[1].equals(NO_MASK) && fields[7].equals(NO_MASK))
                 .filter(fields -> isGateway(fields[3]))
@@ -35,7 +35,7 @@ final class DefaultRoutes {
      * hop, metric, two counters, flags, interface. Link-local ones are left out: they mean nothing without their
      * interface.
      */
-    static List<InetAddress> ofIpv6(Stream<String> lines) {
+    public static List<InetAddress> ofIpv6(Stream<String> lines) {
         return lines.map(line -> line.strip().split("\\s+"))
                 .filter(fields -> fields.length >= 10 && fields[0].equals(NO_ADDRESS) && fields[1].equals("00"))
                 .filter(fields -> isGateway(fields[8]) && !fields[4].equals(NO_ADDRESS))

@@ -11,7 +11,7 @@ public record FailureReason(Kind kind, String detail) {
     public static final FailureReason PRIMARY_IN_READ_POOL = new FailureReason(Kind.ABSENT, "is_primary");
 
     /** The failure detail for a name that resolves to this node's loopback, which the registry may not use. */
-    static final String LOOPBACK = "loopback";
+    public static final String LOOPBACK = "loopback";
 
     /** Docker is stopping a container, and another node's copy serves. */
     public static final FailureReason STOPPING = new FailureReason(Kind.ABSENT, "stopping");

@@ -19,11 +19,11 @@ import org.bolabaden.outrider.support.tls.PemFiles;
  * Maps exceptions to failure reasons. An exception's own text is never passed on, since it names addresses and changes
  * with the JDK.
  */
-final class FailureReasons {
+public final class FailureReasons {
     private FailureReasons() {}
 
     /** Why a connection was not established. */
-    static FailureReason ofConnect(IOException failure) {
+    public static FailureReason ofConnect(IOException failure) {
         return switch (failure) {
             // The JDK throws the same type for ECONNREFUSED and for the kernel's own ETIMEDOUT.
             case ConnectException e when says(e, "timed out") -> new FailureReason(Kind.CONNECT_TIMEOUT);
@@ -34,7 +34,7 @@ final class FailureReasons {
     }
 
     /** Why an established connection ended. */
-    static FailureReason ofExchange(IOException failure) {
+    public static FailureReason ofExchange(IOException failure) {
         return switch (failure) {
             case SSLException e -> tls(tlsWord(e));
             case NoRouteToHostException e -> new FailureReason(Kind.UNREACHABLE);
@@ -44,11 +44,11 @@ final class FailureReasons {
         };
     }
 
-    static FailureReason tls(String word) {
+    public static FailureReason tls(String word) {
         return new FailureReason(Kind.TLS, word);
     }
 
-    static FailureReason dns(String word) {
+    public static FailureReason dns(String word) {
         return new FailureReason(Kind.DNS, word);
     }
 

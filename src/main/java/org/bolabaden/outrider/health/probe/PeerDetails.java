@@ -19,12 +19,12 @@ public record PeerDetails(Optional<Instant> certificateExpiry, Optional<String> 
     public static final PeerDetails SILENCE = new PeerDetails(Optional.empty(), Optional.empty(), true);
 
     /** Returns the details of a check that saw the peer's certificate. */
-    static PeerDetails certificate(Optional<Instant> expiry) {
+    public static PeerDetails certificate(Optional<Instant> expiry) {
         return new PeerDetails(expiry, Optional.empty(), false);
     }
 
     /** Returns the details of a check whose command printed this line. */
-    static PeerDetails said(String line) {
+    public static PeerDetails said(String line) {
         return new PeerDetails(Optional.empty(), Optional.of(line), true);
     }
 }

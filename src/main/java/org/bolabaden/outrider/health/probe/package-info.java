@@ -5,6 +5,8 @@
  *
  * <p>Checks of one backend overlap only while a failure is being confirmed. Our own limits never make a check fail, and
  * the loop never blocks. Nothing here judges: the health stage decides what three failures mean.
+ *
+ * <p>This package has the results, {@code engine} runs the checks, and {@code protocols} has what they say.
  */
 @NullMarked
 package org.bolabaden.outrider.health.probe;

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.bolabaden.outrider.health.probe.engine.EngineFixture;
 
 /** A real name server with the zone example.org, on a free port of 127.0.0.1, over UDP and TCP. */
 public final class TestingBind implements AutoCloseable {

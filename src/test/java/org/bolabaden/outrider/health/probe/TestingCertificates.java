@@ -50,7 +50,7 @@ public final class TestingCertificates {
     }
 
     /** The certificate with its key. */
-    KeyManager[] keys(String alias) throws Exception {
+    public KeyManager[] keys(String alias) throws Exception {
         KeyStore one = KeyStore.getInstance("PKCS12");
         one.load(null, null);
         one.setKeyEntry(
@@ -64,7 +64,7 @@ public final class TestingCertificates {
     }
 
     /** Returns a context that trusts only the test authority. */
-    SSLContext trust() throws Exception {
+    public SSLContext trust() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, authority(), null);
         return context;
@@ -100,7 +100,7 @@ public final class TestingCertificates {
         return block("PRIVATE KEY", all.getKey(alias, PASSWORD.toCharArray()).getEncoded());
     }
 
-    static String block(String kind, byte[] content) {
+    public static String block(String kind, byte[] content) {
         String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
         return "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n";
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.health.probe.engine.EngineFixture;
 import org.jspecify.annotations.Nullable;
 
 /** A real redis-server on a free port of loopback; keeps nothing. */
@@ -63,7 +64,7 @@ public final class TestingRedis implements AutoCloseable {
     }
 
     /** Ends it before the test does. */
-    void stop() {
+    public void stop() {
         process.destroy();
         try {
             if (!process.waitFor(5, TimeUnit.SECONDS)) {

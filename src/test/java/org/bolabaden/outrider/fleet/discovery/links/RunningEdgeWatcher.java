@@ -7,10 +7,10 @@ import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.health.probe.ProbeEngine;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 
 /** An edge watcher on a real probe engine, which counts the plain connections that were really made. */
 public final class RunningEdgeWatcher implements AutoCloseable {

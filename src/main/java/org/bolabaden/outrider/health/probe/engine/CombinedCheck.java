@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.observe.PrintableText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Several checks that run at once and give one result: one for each address of a host name, or the parts of a composite
+ * check. Each has its own connection and deadline. Confined to the loop's thread.
+ */
+final class CombinedCheck extends TimedTask {
+    /** The longest line in which the combined result describes its members' results. */
+    private static final int LONGEST_LINE = 240;
+
+    /**
+     * How the results of several parallel checks of one backend are combined into one, and when that result is final.
+     */
+    private enum Rule {
+        /** One working address is enough to pass, but the check waits for the result of every address. */
+        EACH_ADDRESS,
+        ALL,
+        ANY
+    }
+
+    private final Rule rule;
+    private final Map<ScheduledCheck, Optional<ProbeResult>> members = new LinkedHashMap<>();
+
+    private CombinedCheck(ScheduledCheck target, Rule rule) {
+        super(target);
+        this.rule = rule;
+    }
+
+    /** Creates the check of a backend whose name has several addresses. The address in use comes first. */
+    static CombinedCheck ofAddresses(ScheduledCheck target, List<InetAddress> addresses) {
+        CombinedCheck combined = new CombinedCheck(target, Rule.EACH_ADDRESS);
+        Optional<InetSocketAddress> served = target.address();
+        List<InetAddress> ordered = new ArrayList<>(addresses);
+        ordered.sort(Comparator.comparing(
+                address -> served.filter(at -> at.getAddress().equals(address)).isEmpty()));
+        for (InetAddress address : ordered) {
+            InetSocketAddress known = served.filter(at -> at.getAddress().equals(address))
+                    .orElseGet(() -> new InetSocketAddress(address, target.plan.address.port()));
+            combined.add(ScheduledCheck.part(combined, target.plan, Optional.of(known)));
+        }
+        return combined;
+    }
+
+    /** Creates a composite check at the backend's address. Parts that check another host resolve their own address. */
+    static CombinedCheck ofParts(ScheduledCheck target) {
+        Check.Several several = (Check.Several) target.plan.backend.check();
+        CombinedCheck combined =
+                new CombinedCheck(target, several.mode() == Check.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
+        for (PreparedCheck part : target.plan.parts) {
+            Optional<InetSocketAddress> here = part.address.host().equals(target.plan.address.host())
+                    ? target.address().map(at -> new InetSocketAddress(at.getAddress(), part.address.port()))
+                    : Optional.empty();
+            combined.add(ScheduledCheck.part(combined, part, here.or(() -> part.literal)));
+        }
+        return combined;
+    }
+
+    private void add(ScheduledCheck member) {
+        members.put(member, Optional.empty());
+    }
+
+    /** Returns the member checks that have no result yet. */
+    List<ScheduledCheck> open() {
+        return members.entrySet().stream()
+                .filter(entry -> entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Records a member's result. Returns the combined result once nothing can change it, else null. */
+    @Nullable
+    ProbeResult ended(ScheduledCheck member, ProbeResult result) {
+        members.put(member, Optional.of(result));
+        boolean last = open().isEmpty();
+        boolean decided =
+                switch (rule) {
+                    case EACH_ADDRESS -> last;
+                    case ALL -> last || !result.passed();
+                    case ANY -> last || result.passed();
+                };
+        return decided ? whole() : null;
+    }
+
+    private ProbeResult whole() {
+        ProbeResult decisive =
+                switch (rule) {
+                    case EACH_ADDRESS, ANY ->
+                        first(true).orElseGet(() -> first(false).orElseThrow());
+                    case ALL -> first(false).orElseGet(this::slowest);
+                };
+        if (rule == Rule.EACH_ADDRESS) {
+            decisive.address().ifPresent(at -> target.resolved(at.getAddress()));
+        }
+        Optional<InetSocketAddress> address =
+                rule == Rule.EACH_ADDRESS ? decisive.address() : target.reported(target.address());
+        PeerDetails observed = new PeerDetails(
+                results()
+                        .flatMap(result -> result.observed().certificateExpiry().stream())
+                        .min(Comparator.naturalOrder()),
+                Optional.of(line()),
+                results().noneMatch(ProbeResult::answered));
+        return new ProbeResult(
+                target.startedAt, decisive.timings(), decisive.failure(), address, decisive.status(), observed);
+    }
+
+    private Stream<ProbeResult> results() {
+        return members.values().stream().flatMap(Optional::stream);
+    }
+
+    private Optional<ProbeResult> first(boolean passed) {
+        return results().filter(result -> result.passed() == passed).findFirst();
+    }
+
+    private ProbeResult slowest() {
+        return results()
+                .max(Comparator.comparingLong(result -> result.timings().total()))
+                .orElseThrow();
+    }
+
+    private String line() {
+        StringBuilder line = new StringBuilder();
+        members.forEach((member, result) -> result.ifPresent(known -> line.append(line.isEmpty() ? "" : ", ")
+                .append(label(member))
+                .append(' ')
+                .append(known.failure().map(FailureReason::toString).orElse("passed"))
+                .append(known.observed().said().map(said -> " (" + said + ")").orElse(""))));
+        return line.length() <= LONGEST_LINE
+                ? line.toString()
+                : PrintableText.beginning(line.toString(), LONGEST_LINE - 1) + "…";
+    }
+
+    private String label(ScheduledCheck member) {
+        return rule == Rule.EACH_ADDRESS
+                ? member.address().map(at -> at.getAddress().getHostAddress()).orElse("")
+                : member.plan.label();
+    }
+
+    @Override
+    void onTimeout(long now) {
+        throw new IllegalStateException("a round has no deadline, its members have");
+    }
+
+    @Override
+    void abandon() {
+        // The scheduler cancels each part of a combined check itself, since only it knows where the part is queued.
+    }
+}

@@ -1,0 +1,50 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** A check that waits for the address of its backend. */
+final class PendingLookup extends TimedTask {
+    /** How much longer a check waits when all look-up threads are busy, which is not its backend's fault. */
+    private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+
+    private final Resolver.Lookup lookup;
+    private final DueQueue<TimedTask> deadlines;
+    private final Consumer<ScheduledCheck> timedOut;
+    private final long since;
+
+    PendingLookup(
+            ScheduledCheck target,
+            Resolver.Lookup lookup,
+            DueQueue<TimedTask> deadlines,
+            Consumer<ScheduledCheck> timedOut,
+            long now) {
+        super(target);
+        this.lookup = lookup;
+        this.deadlines = deadlines;
+        this.timedOut = timedOut;
+        this.since = now;
+    }
+
+    /** Returns the part of the check's wait in which the lookup really ran, in nanoseconds. */
+    long nanos(long now) {
+        return Math.min(lookup.nanos(), now - since);
+    }
+
+    @Override
+    void onTimeout(long now) {
+        long timeout = target.plan.timeoutNanos;
+        long begun = lookup.begun() ? Math.max(lookup.begunAt(), since) : now;
+        boolean overdue = now - begun >= timeout || now - since >= timeout + PATIENCE;
+        if (overdue) {
+            timedOut.accept(target);
+        } else {
+            deadlines.schedule(this, Math.min(begun + timeout, since + timeout + PATIENCE));
+        }
+    }
+
+    @Override
+    void abandon() {
+        // The lookup goes on, and its result serves the next check.
+    }
+}

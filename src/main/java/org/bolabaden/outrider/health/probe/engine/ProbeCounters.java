@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.bolabaden.outrider.health.probe.ProbeStatistics;
+
+/**
+ * The probe loop's counters, which other threads may read. Only the loop writes them, and without memory fences, since
+ * a whole check costs little more than a fence.
+ */
+final class ProbeCounters {
+    private final AtomicLong backends = new AtomicLong();
+    private final AtomicLong inFlight = new AtomicLong();
+    private final AtomicLong postponed = new AtomicLong();
+    private final AtomicLong lastTurn = new AtomicLong(System.nanoTime());
+
+    void postponed() {
+        postponed.lazySet(postponed.getPlain() + 1);
+    }
+
+    void turn(long now, int backendCount, int inFlightCount) {
+        lastTurn.lazySet(now);
+        backends.lazySet(backendCount);
+        inFlight.lazySet(inFlightCount);
+    }
+
+    ProbeStatistics snapshot() {
+        return new ProbeStatistics(
+                backends.get(), inFlight.get(), postponed.get(), Duration.ofNanos(System.nanoTime() - lastTurn.get()));
+    }
+}

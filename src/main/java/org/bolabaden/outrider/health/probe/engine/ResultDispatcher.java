@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.health.probe.EdgeCharge;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * Hands check results to the listener and to callers that wait for them, and survives a listener that throws. Confined
+ * to the loop's thread.
+ */
+final class ResultDispatcher {
+    // The least delay between checks, so that a listener that asks for none cannot flood a backend.
+    private static final long LEAST_DELAY = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final ProbeListener listener;
+    private final OncePerMinute broken;
+
+    ResultDispatcher(ProbeListener listener, EventSink events) {
+        this.listener = listener;
+        this.broken = new OncePerMinute(events);
+    }
+
+    void started(ScheduledCheck target, long lateNanos) {
+        if (target.regular) {
+            try {
+                listener.onStart(target.plan.backend, lateNanos);
+            } catch (RuntimeException e) {
+                reportFailure(e);
+            }
+        }
+    }
+
+    /** Reports the result; returns the delay from the start of this check to the next in nanoseconds. */
+    long finished(ScheduledCheck target, ProbeResult result) {
+        answer(target, result);
+        if (!target.regular && target.echoOf == null) {
+            return LEAST_DELAY;
+        }
+        try {
+            Duration delay = listener.onResult(target.plan.backend, result);
+            return Math.max(LEAST_DELAY, delay.toNanos());
+        } catch (RuntimeException e) {
+            reportFailure(e);
+            return target.plan.intervalNanos;
+        }
+    }
+
+    Optional<Duration> skip(ScheduledCheck target) {
+        if (!target.askers.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return listener.skip(target.plan.backend, target.doubted || target.echoOf != null);
+        } catch (RuntimeException e) {
+            reportFailure(e);
+            return Optional.empty();
+        }
+    }
+
+    Optional<EdgeCharge> charge(ScheduledCheck target) {
+        try {
+            return listener.charge(target.plan.backend, target.doubted || target.echoOf != null);
+        } catch (RuntimeException e) {
+            reportFailure(e);
+            return Optional.empty();
+        }
+    }
+
+    Optional<Duration> oneMore(ScheduledCheck target, ProbeResult result) {
+        if (result.passed() || !target.echoes.isEmpty() || runsCommand(target.plan)) {
+            return Optional.empty();
+        }
+        try {
+            return listener.oneMore(target.plan.backend, result);
+        } catch (RuntimeException e) {
+            reportFailure(e);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns true if the check runs a command. Such checks never overlap, since a user's script may hold a lock. */
+    private static boolean runsCommand(PreparedCheck plan) {
+        return plan.runsCommand() || plan.parts.stream().anyMatch(ResultDispatcher::runsCommand);
+    }
+
+    private static void answer(ScheduledCheck target, ProbeResult result) {
+        if (target.askers.isEmpty()) {
+            return;
+        }
+        List<CompletableFuture<ProbeResult>> askers = List.copyOf(target.askers);
+        target.askers.clear();
+        // The futures are completed on another thread, so that their callbacks do not run on the loop.
+        Thread.startVirtualThread(() -> askers.forEach(asker -> asker.complete(result)));
+    }
+
+    private void reportFailure(RuntimeException failure) {
+        broken.seen(Event.error("probe_listener_failed").reason(failure.toString()), System.nanoTime());
+    }
+}

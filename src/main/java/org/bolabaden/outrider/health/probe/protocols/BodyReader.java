@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.health.probe.protocols;
+
+import java.nio.ByteBuffer;
+import org.bolabaden.outrider.health.probe.FailureReason;
+
+/** Feeds an HTTP body to its matcher, whatever its framing. Only the first 64 KiB are looked at. */
+public final class BodyReader {
+    public static final int MOST_BODY_BYTES = 64 * 1024;
+    /** The body, or its first 64 KiB, lacks what was expected. */
+    static final NextStep MISMATCH = new NextStep.Failed(FailureReason.Kind.BODY_MISMATCH);
+
+    private final BodyMatcher matcher;
+    private final BodyFraming framing;
+    private int seen;
+
+    BodyReader(BodyMatcher matcher, BodyFraming framing) {
+        this.matcher = matcher;
+        this.framing = framing;
+    }
+
+    /** Returns the verdict on an empty body at once; for any other body the check goes on reading. */
+    NextStep begin() {
+        return framing.ended() ? judgement() : NextStep.LISTEN;
+    }
+
+    NextStep feed(ByteBuffer bytes) {
+        while (bytes.hasRemaining()) {
+            byte read = bytes.get();
+            switch (framing.accept(read)) {
+                case DATA -> {
+                    seen++;
+                    if (matcher.accept(read)) {
+                        return NextStep.PASSED;
+                    }
+                    if (seen == MOST_BODY_BYTES) {
+                        return judgement();
+                    }
+                }
+                case FRAME -> {}
+                case BROKEN -> {
+                    return HttpProber.MALFORMED;
+                }
+            }
+            if (framing.ended()) {
+                return judgement();
+            }
+        }
+        return NextStep.LISTEN;
+    }
+
+    NextStep endOfStream() {
+        return framing.endsWithStream() ? judgement() : HttpProber.TRUNCATED;
+    }
+
+    private NextStep judgement() {
+        return matcher.atEnd() ? NextStep.PASSED : MISMATCH;
+    }
+}

@@ -1,0 +1,252 @@
+package org.bolabaden.outrider.health.probe.protocols;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a backend with one HTTP/1.x request, and follows redirects if asked to. It reads the response in pieces of any
+ * size, and stops as soon as the verdict is certain: after the headers, or when the expected text is found in the body.
+ *
+ * <p>A status line alone is not enough, since a dying backend gives half an answer. Interim responses (1xx) are
+ * skipped. A peer cannot make it use unbounded memory: it gives up after 64 KiB of headers, interim ones included.
+ */
+public final class HttpProber implements Prober {
+    static final int MOST_HEADER_BYTES = 64 * 1024;
+    /** The failure for a response that is not HTTP, or is unreasonably long. */
+    static final NextStep MALFORMED = new NextStep.Failed(Kind.PROTOCOL);
+    /** The failure for a response that ends in the middle. */
+    static final NextStep TRUNCATED = new NextStep.Failed(Kind.RESET);
+    /** The body is compressed, which was not asked for; it is not unpacked. */
+    static final NextStep COMPRESSED = new NextStep.Failed(Kind.PROTOCOL, "compressed");
+
+    private static final String VERSION = "HTTP/1.";
+    private static final int MOST_REDIRECTS = 5;
+
+    private final Source source;
+    private final HttpMatcher wanted;
+
+    private int headerBytes;
+    private int lineBytes;
+    private boolean inStatusLine = true;
+    private boolean carriageReturn;
+    private boolean headerLineIsWhole;
+    private int status;
+    private @Nullable HeaderScanner headers;
+    private @Nullable BodyReader body;
+
+    private HttpProber(Source source) {
+        this.source = source;
+        this.wanted = source.wanted;
+    }
+
+    @Override
+    public NextStep connected(Instant now, PeerDetails observed) {
+        return source.said;
+    }
+
+    @Override
+    public NextStep received(ByteBuffer bytes) {
+        while (body == null && bytes.hasRemaining()) {
+            NextStep next = header(bytes.get());
+            if (next != NextStep.LISTEN) {
+                return next;
+            }
+        }
+        return body == null ? NextStep.LISTEN : body.feed(bytes);
+    }
+
+    @Override
+    public NextStep endOfStream() {
+        return body == null ? TRUNCATED : body.endOfStream();
+    }
+
+    @Override
+    public int status() {
+        return status;
+    }
+
+    private NextStep header(byte read) {
+        headerBytes++;
+        if (headerBytes > MOST_HEADER_BYTES) {
+            return MALFORMED;
+        }
+        if (read == '\n') {
+            carriageReturn = false;
+            return endOfLine();
+        }
+        boolean misplaced = carriageReturn || (read >= 0 && read < ' ' && read != '\t' && read != '\r');
+        if (misplaced || read == 0x7f) {
+            return MALFORMED;
+        }
+        if (read == '\r') {
+            carriageReturn = true;
+            return NextStep.LISTEN;
+        }
+        boolean fits = inStatusLine ? statusLine(read) : headerLine(read);
+        lineBytes++;
+        return fits ? NextStep.LISTEN : MALFORMED;
+    }
+
+    /** Takes one byte of a status line such as {@code HTTP/1.1 200 OK}, and returns false if it does not fit. */
+    private boolean statusLine(byte read) {
+        boolean digit = read >= '0' && read <= '9';
+        if (lineBytes < VERSION.length()) {
+            return read == VERSION.charAt(lineBytes);
+        }
+        return switch (lineBytes) {
+            case 7 -> digit;
+            case 8, 12 -> read == ' ';
+            case 9, 10, 11 -> {
+                status = (lineBytes == 9 ? 0 : status * 10) + (read - '0');
+                yield digit;
+            }
+            default -> true;
+        };
+    }
+
+    private boolean headerLine(byte read) {
+        // A header line that begins with a space continues the previous one (obsolete, but still seen).
+        headerLineIsWhole |= read == ':' || (lineBytes == 0 && (read == ' ' || read == '\t'));
+        if (headers != null) {
+            headers.accept(read);
+        }
+        return true;
+    }
+
+    private NextStep endOfLine() {
+        int length = lineBytes;
+        lineBytes = 0;
+        if (inStatusLine) {
+            inStatusLine = false;
+            headers = wanted.wantsHeaders() ? new HeaderScanner(wanted.headerNames) : null;
+            return length < 12 || status < 100 ? MALFORMED : NextStep.LISTEN;
+        }
+        if (length == 0) {
+            return endOfHeaders();
+        }
+        boolean understood = headerLineIsWhole && (headers == null || headers.endOfLine());
+        headerLineIsWhole = false;
+        return understood ? NextStep.LISTEN : MALFORMED;
+    }
+
+    private NextStep endOfHeaders() {
+        // Interim responses are skipped, except 101: nothing in HTTP follows it, so it is the final response.
+        if (status < 200 && status != 101) {
+            inStatusLine = true;
+            status = 0;
+            return NextStep.LISTEN;
+        }
+        HeaderScanner seen = headers;
+        if (seen != null && wanted.follow && isRedirect(status)) {
+            Optional<String> location =
+                    seen.values(HeaderScanner.LOCATION).stream().findFirst().filter(there -> !there.isEmpty());
+            if (location.isPresent()) {
+                return redirected(location.get());
+            }
+        }
+        NextStep other = seen == null ? NextStep.PASSED : judge(Kind.WRONG_SERVICE, wanted.identity, seen);
+        if (other != NextStep.PASSED) {
+            return other;
+        }
+        if (source.request.countsHops() && status == Hops.ABSENT) {
+            return new NextStep.Failed(Kind.ABSENT);
+        }
+        if (!wanted.expectation.status().contains(status)) {
+            return new NextStep.Failed(Kind.STATUS, Integer.toString(status));
+        }
+        if (seen == null) {
+            return NextStep.PASSED;
+        }
+        NextStep headerResult = judge(Kind.HEADER_MISMATCH, wanted.headers, seen);
+        return headerResult == NextStep.PASSED && wanted.wantsBody() ? beginBody(seen) : headerResult;
+    }
+
+    private static boolean isRedirect(int status) {
+        return switch (status) {
+            case 301, 302, 303, 307, 308 -> true;
+            default -> false;
+        };
+    }
+
+    private NextStep redirected(String location) {
+        if (source.redirects == MOST_REDIRECTS) {
+            return new NextStep.Failed(Kind.REDIRECT, "loop");
+        }
+        return switch (source.request.redirected(status, location)) {
+            case HttpRequest.Redirection.Here here ->
+                new NextStep.Reconnect(new Source(here.request(), wanted, source.redirects + 1));
+            case HttpRequest.Redirection.Elsewhere elsewhere -> new NextStep.Failed(Kind.REDIRECT, "elsewhere");
+            case HttpRequest.Redirection.Nowhere nowhere -> new NextStep.Failed(Kind.REDIRECT, "bad_location");
+        };
+    }
+
+    /**
+     * Passes if all expected headers are present with their values; otherwise fails with the first wrong header's name.
+     */
+    private static NextStep judge(Kind kind, Map<String, Predicate<String>> expected, HeaderScanner seen) {
+        for (Map.Entry<String, Predicate<String>> header : expected.entrySet()) {
+            if (seen.values(header.getKey()).stream().noneMatch(header.getValue())) {
+                return new NextStep.Failed(kind, header.getKey());
+            }
+        }
+        return NextStep.PASSED;
+    }
+
+    private NextStep beginBody(HeaderScanner seen) {
+        if (seen.compressed()) {
+            return COMPRESSED;
+        }
+        boolean bodiless = wanted.head || status == 204 || status == 304 || status == 101;
+        body = new BodyReader(wanted.judge(), bodiless ? BodyFraming.ofLength(0) : seen.framing());
+        return body.begin();
+    }
+
+    /** What an HTTP check sends, as bytes that are ready to go, and what it awaits. */
+    public static final class Source implements Prober.Source {
+        private final HttpRequest request;
+        private final NextStep.Say said;
+        private final HttpMatcher wanted;
+        private final int redirects;
+
+        /**
+         * Creates the source of a check's first request.
+         *
+         * @param scheme {@code http} or {@code https}
+         * @param host the {@code Host} header
+         */
+        public static Source of(
+                Check.Http.Request asked,
+                Check.Http.Expectation expected,
+                String scheme,
+                String host,
+                String userAgent) {
+            HttpMatcher wanted = new HttpMatcher(expected, asked);
+            return new Source(HttpRequest.of(asked, scheme, host, userAgent, wanted.wantsBody()), wanted, 0);
+        }
+
+        private Source(HttpRequest request, HttpMatcher wanted, int redirects) {
+            this.request = request;
+            this.said = new NextStep.Say(request.bytes());
+            this.wanted = wanted;
+            this.redirects = redirects;
+        }
+
+        @Override
+        public Prober begin() {
+            return new HttpProber(this);
+        }
+
+        @Override
+        public boolean saysTheSame(Prober.Source other) {
+            return other instanceof Source http && said.same(http.said);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package org.bolabaden.outrider.health.probe.protocols;
+
+import com.google.re2j.Pattern;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.checks.EscapedBytes;
+import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
+import org.bolabaden.outrider.health.probe.FailureReason.Kind;
+import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.jspecify.annotations.Nullable;
+
+/** Checks any protocol that has a greeting: it optionally sends some bytes, and then expects certain bytes back. */
+public final class TcpProber implements Prober {
+    public static final int MOST_BYTES = 64 * 1024;
+
+    private final Source source;
+    private final Listener listener;
+    private int seen;
+
+    private TcpProber(Source source) {
+        this.source = source;
+        this.listener = source.listener();
+    }
+
+    @Override
+    public NextStep connected(Instant now, PeerDetails observed) {
+        return source.send == null ? NextStep.LISTEN : source.send;
+    }
+
+    @Override
+    public NextStep received(ByteBuffer bytes) {
+        seen += bytes.remaining();
+        return listener.heard(bytes);
+    }
+
+    @Override
+    public NextStep endOfStream() {
+        return seen == 0 ? new NextStep.Failed(Kind.RESET) : listener.endOfStream();
+    }
+
+    /** Decides whether the bytes from the peer are the expected ones. */
+    private sealed interface Listener {
+        NextStep heard(ByteBuffer bytes);
+
+        NextStep endOfStream();
+    }
+
+    private record AnythingGoes() implements Listener {
+        @Override
+        public NextStep heard(ByteBuffer bytes) {
+            return NextStep.PASSED;
+        }
+
+        @Override
+        public NextStep endOfStream() {
+            return NextStep.PASSED;
+        }
+    }
+
+    /** Searches the peer's bytes for a plain text without storing them. */
+    private static final class ForText implements Listener {
+        private final BodyPattern pattern;
+        private int matched;
+        private int seen;
+
+        ForText(BodyPattern pattern) {
+            this.pattern = pattern;
+        }
+
+        @Override
+        public NextStep heard(ByteBuffer bytes) {
+            while (bytes.hasRemaining()) {
+                matched = pattern.next(matched, bytes.get());
+                seen++;
+                if (pattern.complete(matched)) {
+                    return NextStep.PASSED;
+                }
+                if (seen == MOST_BYTES) {
+                    return new NextStep.Failed(Kind.UNEXPECTED);
+                }
+            }
+            return NextStep.LISTEN;
+        }
+
+        @Override
+        public NextStep endOfStream() {
+            return new NextStep.Failed(Kind.UNEXPECTED);
+        }
+    }
+
+    /**
+     * Tries a regex on the bytes received, after each piece. After many small pieces it tries only when the data has
+     * doubled.
+     */
+    private static final class ForExpression implements Listener {
+        private static final int MOST = 16 * 1024;
+        private static final int MOST_TRIES = 64;
+
+        private final Pattern pattern;
+        private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        private int tries;
+        private int triedAt;
+
+        ForExpression(Pattern pattern) {
+            this.pattern = pattern;
+        }
+
+        @Override
+        public NextStep heard(ByteBuffer bytes) {
+            byte[] piece = new byte[Math.min(bytes.remaining(), MOST - heard.size())];
+            bytes.get(piece);
+            heard.writeBytes(piece);
+            boolean full = heard.size() == MOST;
+            boolean due = full || tries < MOST_TRIES || heard.size() >= 2 * triedAt;
+            if (due && found()) {
+                return NextStep.PASSED;
+            }
+            return full ? new NextStep.Failed(Kind.UNEXPECTED) : NextStep.LISTEN;
+        }
+
+        @Override
+        public NextStep endOfStream() {
+            return found() ? NextStep.PASSED : new NextStep.Failed(Kind.UNEXPECTED);
+        }
+
+        private boolean found() {
+            tries++;
+            triedAt = heard.size();
+            return pattern.matcher(heard.toString(StandardCharsets.UTF_8)).find();
+        }
+    }
+
+    /** The bytes that a backend's TCP check sends, and the answer that it expects. */
+    public static final class Source implements Prober.Source {
+        private static final Listener ANYTHING = new AnythingGoes();
+
+        private final NextStep.@Nullable Say send;
+        private final Supplier<Listener> expected;
+
+        private Source(Check.Tcp check) {
+            this.send =
+                    check.send().map(EscapedBytes::bytes).map(NextStep.Say::new).orElse(null);
+            this.expected = check.expect().map(Source::listener).orElse(() -> ANYTHING);
+        }
+
+        private static Supplier<Listener> listener(TcpExpectation expected) {
+            return switch (expected) {
+                case TcpExpectation.Containing text -> {
+                    BodyPattern pattern = new BodyPattern(text.octets().bytes());
+                    yield () -> new ForText(pattern);
+                }
+                case TcpExpectation.Matching expression -> {
+                    Pattern pattern = expression.regex().pattern();
+                    yield () -> new ForExpression(pattern);
+                }
+            };
+        }
+
+        private Listener listener() {
+            return expected.get();
+        }
+
+        /** Returns the source for a TCP check, or null if the check only connects. */
+        public static @Nullable Source of(Check.Tcp check) {
+            return check.send().isEmpty() && check.expect().isEmpty() ? null : new Source(check);
+        }
+
+        @Override
+        public Prober begin() {
+            return new TcpProber(this);
+        }
+
+        @Override
+        public boolean speaksFirst() {
+            return send != null;
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.health.probe.protocols;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import org.bolabaden.outrider.health.probe.FailureReasons;
+import org.bolabaden.outrider.health.probe.PeerDetails;
+
+/**
+ * A check that consists of the TLS handshake alone. The certificate must stay valid for at least {@code minValidity}.
+ */
+public record TlsProber(Duration minValidity) implements Prober {
+    @Override
+    public NextStep connected(Instant now, PeerDetails observed) {
+        boolean soon = observed.certificateExpiry()
+                .filter(expiry -> expiry.isBefore(now.plus(minValidity)))
+                .isPresent();
+        return soon ? new NextStep.Failed(FailureReasons.tls("expires_soon")) : NextStep.PASSED;
+    }
+
+    @Override
+    public NextStep received(ByteBuffer bytes) {
+        throw new IllegalStateException("nothing is awaited");
+    }
+
+    public record Source(Duration minValidity) implements Prober.Source {
+        @Override
+        public Prober begin() {
+            return new TlsProber(minValidity);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.health.probe.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.probe.EdgeCharge;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.TestingCertificates;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A check through an edge whose handshake takes longer than the timeout. */
+@Tag("slow")
+class BusyEdgeTest {
+    private static final Duration TIMEOUT = Duration.ofMillis(300);
+    private static final Duration HANDSHAKE = Duration.ofSeconds(1);
+
+    private final TestingCertificates certificates = new TestingCertificates();
+    private final EdgeBudget budget = new EdgeBudget(() -> 0);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void theHandshakeWaitsForAnEdgeThatAnswersOtherConnections() throws Exception {
+        budget.answered(HANDSHAKE.toNanos());
+
+        assertThat(outcome()).isEqualTo("passed");
+    }
+
+    @Test
+    void theHandshakeTimesOutAtAnEdgeThatAnswersNothing() throws Exception {
+        assertThat(outcome()).isEqualTo("tls:timeout");
+        assertThat(budget.spend(EdgeBudget.Cost.HANDSHAKE)).isPositive();
+    }
+
+    private String outcome() throws Exception {
+        Path authority = Files.writeString(directory.resolve("ca.pem"), certificates.pem("ca"));
+        SSLSocketFactory tls = certificates.server("good").getSocketFactory();
+        Check.Common patient = new Check.Common(new Check.Schedule(TIMEOUT, TIMEOUT).patient(Duration.ofSeconds(15)));
+        try (ServerSocket edge = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+                EngineFixture engine = EngineFixture.telling(new Charging())) {
+            Thread.startVirtualThread(() -> answerLate(edge, tls));
+            return engine.outcome(Backends.at(edge.getLocalPort())
+                    .url("https://127.0.0.1:" + edge.getLocalPort())
+                    .authorities(authority)
+                    .serverName("localhost")
+                    .check(_ -> new Check.Tls(patient, Duration.ZERO, Optional.empty())));
+        }
+    }
+
+    private static void answerLate(ServerSocket edge, SSLSocketFactory tls) {
+        try (Socket plain = edge.accept();
+                SSLSocket secure = (SSLSocket) tls.createSocket(plain, null, true)) {
+            LockSupport.parkNanos(HANDSHAKE.toNanos());
+            secure.startHandshake();
+            var _ = secure.getInputStream().read();
+        } catch (IOException left) {
+            // The check has ended.
+        }
+    }
+
+    private final class Charging implements ProbeListener {
+        @Override
+        public Duration onResult(Backend backend, ProbeResult result) {
+            return TIMEOUT;
+        }
+
+        @Override
+        public Optional<EdgeCharge> charge(Backend backend, boolean doubted) {
+            return Optional.of(new EdgeCharge(budget, EdgeCharge.Urgency.FIRST));
+        }
+    }
+}
