@@ -11,8 +11,8 @@ import jakarta.enterprise.event.Observes;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.report.api.AgentCheck;
 import org.bolabaden.outrider.report.api.Listener;
+import org.bolabaden.outrider.report.api.agent.AgentCheck;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.systemd.SystemdNotify;
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
-import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
 
 /**
  * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check

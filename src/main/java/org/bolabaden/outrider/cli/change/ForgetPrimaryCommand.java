@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.change;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.text.PrimaryText;
-import org.bolabaden.outrider.report.api.PrimaryJson;
-import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.json.PrimaryJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.report.api.CopiesResource;
-import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Has the sidecar ask a redeployed container for the pages that it uses to verify a site. An open port does not show that a release works. */

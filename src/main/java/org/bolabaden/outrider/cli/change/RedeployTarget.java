@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.api.DiscoveredJson;
-import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
 
 /**
  * The local backends that are unavailable while a container is replaced, across all services that the container serves.

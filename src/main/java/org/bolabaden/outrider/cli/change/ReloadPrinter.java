@@ -14,9 +14,9 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.StatusJson;
-import org.bolabaden.outrider.report.api.StatusJson.Output;
-import org.bolabaden.outrider.report.api.StatusJson.RegistryStatus;
+import org.bolabaden.outrider.report.api.json.StatusJson;
+import org.bolabaden.outrider.report.api.json.StatusJson.Output;
+import org.bolabaden.outrider.report.api.json.StatusJson.RegistryStatus;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**

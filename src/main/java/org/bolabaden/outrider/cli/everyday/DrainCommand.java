@@ -10,7 +10,7 @@ import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.report.api.DrainsJson;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -33,10 +33,10 @@ import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
-import org.bolabaden.outrider.report.api.CopyDetails;
-import org.bolabaden.outrider.report.api.NameJson;
-import org.bolabaden.outrider.report.api.ServiceJson;
-import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.report.api.json.CopyDetails;
+import org.bolabaden.outrider.report.api.json.NameJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.report.api.json.StatusJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

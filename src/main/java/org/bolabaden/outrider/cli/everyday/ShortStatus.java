@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.terminal.FullScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.report.api.OverviewJson;
-import org.bolabaden.outrider.report.api.ServiceJson.Backend;
-import org.bolabaden.outrider.report.api.ServiceJson.Service;
-import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.report.api.json.OverviewJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
+import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /**

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.report.api.DnsJson;
+import org.bolabaden.outrider.report.api.json.DnsJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider dns plan} shows which records of the zone would be changed now, and why. */

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.ContainerAccessText;
 import org.bolabaden.outrider.cli.text.RouteText;
-import org.bolabaden.outrider.report.api.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

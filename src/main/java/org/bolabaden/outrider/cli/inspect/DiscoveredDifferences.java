@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.DiscoveredJson;
-import org.bolabaden.outrider.report.api.DiscoveredJson.Written;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson.Written;
 
 /** Compares the services in services.yaml with those in container labels. */
 record DiscoveredDifferences(DiscoveredJson.Discovered all) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
-import org.bolabaden.outrider.report.api.ServiceJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
 
 /**
  * The health of backends for a command that makes a plan. Verdicts come from the running sidecar. A backend counts as

@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.api.DrainsJson.Drain;
-import org.bolabaden.outrider.report.api.DrainsJson.DrainThere;
+import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
+import org.bolabaden.outrider.report.api.json.DrainsJson.DrainThere;
 
 /** Formats drains as text. */
 public final class DrainText {

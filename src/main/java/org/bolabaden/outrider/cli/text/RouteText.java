@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.text;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
-import org.bolabaden.outrider.report.api.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 
 /** Describes a route that containers' labels have brought. */
 public final class RouteText {

@@ -25,6 +25,8 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.report.api.access.WriteAccess;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;

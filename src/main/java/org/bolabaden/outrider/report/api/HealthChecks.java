@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.TargetParser;
+import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.stages.Stages;

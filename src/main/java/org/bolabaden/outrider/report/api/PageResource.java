@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.files.Sha256;
 import org.bolabaden.outrider.support.observe.Markup;

@@ -9,6 +9,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
+import org.bolabaden.outrider.report.api.access.WriteAccess;
+import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.stages.ForcedChanges;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.Stages;

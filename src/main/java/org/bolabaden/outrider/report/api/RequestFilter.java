@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.bolabaden.outrider.report.api.access.Callers;
+import org.bolabaden.outrider.report.api.access.ReadAccess;
+import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.api.connections.WholeRequest;
 import org.jspecify.annotations.Nullable;
 
 /**

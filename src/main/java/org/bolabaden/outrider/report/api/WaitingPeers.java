@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
- * here before they enter the {@link AnswerQueue}, so that they hold neither a thread nor another client's turn.
+ * here before they enter the {@code AnswerQueue}, so that they hold neither a thread nor another client's turn.
  */
 @ApplicationScoped
 class WaitingPeers {

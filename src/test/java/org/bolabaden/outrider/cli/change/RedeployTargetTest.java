@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import org.bolabaden.outrider.cli.client.Json;
-import org.bolabaden.outrider.report.api.DiscoveredJson.Application;
-import org.bolabaden.outrider.report.api.ServiceJson.Service;
+import org.bolabaden.outrider.report.api.json.DiscoveredJson.Application;
+import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.junit.jupiter.api.Test;
 
 /** Which backends are taken out while a container is replaced. */

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.terminal.FullScreen;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.report.api.ServiceJson;
-import org.bolabaden.outrider.report.api.StatusJson;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
+import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.junit.jupiter.api.Test;
 
 class ShortStatusTest {

@@ -1,0 +1,185 @@
+package org.bolabaden.outrider.report.api.access;
+
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.NotAuthorizedException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.peers.Admission;
+import org.bolabaden.outrider.fleet.peers.PeerCall;
+import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
+import org.bolabaden.outrider.fleet.peers.proof.Nonces;
+import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
+import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
+import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
+import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.stages.Stages;
+
+/**
+ * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
+ * return. Sidecars of earlier releases present the token itself. Their addresses are remembered, because they also
+ * expect the token when this node polls them.
+ */
+@ApplicationScoped
+public class PeerAuthentication {
+    private static final String UNREADABLE =
+            "the sidecar cannot read peers.token_file, so it tells its peers nothing: look at its log";
+    private static final String REMEDY =
+            "only the sidecars of the other nodes may read this, by the token of peers.token_file; to read it"
+                    + " by hand, send 'Authorization: Bearer TOKEN'";
+
+    private final Stages stages;
+    private final TokenCheck tokens;
+    private final ConnectionLimit connections;
+    private final PeerToken token;
+    private final Nonces nonces;
+
+    PeerAuthentication(Stages stages, TokenCheck tokens, ConnectionLimit connections) {
+        this.stages = stages;
+        this.tokens = tokens;
+        this.connections = connections;
+        this.token = stages.peers().token();
+        this.nonces = new Nonces(System::nanoTime, token::random);
+    }
+
+    /**
+     * A peer that was admitted.
+     *
+     * @param nonce the nonce for the peer's next request; empty if no token is configured
+     * @param asked the request by which the peer proved that it knows the token; empty if it presented the token itself
+     *     or needed none
+     */
+    public record Visitor(Optional<String> nonce, Optional<Proven> asked) {
+        private static final Visitor ANYBODY = new Visitor(Optional.empty(), Optional.empty());
+
+        /**
+         * Checks that the peer's request is addressed to this node. Otherwise an attacker may have relayed it here.
+         *
+         * @throws ForbiddenException when it is addressed to another node
+         */
+        public void requireMeans(NodeName self) {
+            asked.map(proven -> new NodeName(proven.question().node()))
+                    .filter(meant -> !meant.couldBe(self))
+                    .ifPresent(meant -> {
+                        throw new ForbiddenException("this is the sidecar of " + self + ", not of " + meant
+                                + ": correct peers.list on the node that asks");
+                    });
+        }
+
+        /**
+         * Returns the value of {@link AnswerProof#HEADER}, which proves to the peer that the response comes from this
+         * sidecar.
+         */
+        public Optional<String> proof(int status, String tag, String body) {
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            return nonce.map(next -> new AnswerProof(
+                            next, asked.map(proven -> proven.key().proofOf(proven.question(), status, tag, bytes)))
+                    .header());
+        }
+    }
+
+    /** A peer's request that proved knowledge of the token behind this key. */
+    public record Proven(PeerRequest question, PeerKey key) {}
+
+    /**
+     * Admits the request if it comes from a peer, as far as the settings allow that to be checked. Call it on a worker
+     * thread.
+     *
+     * @throws NotAuthorizedException when a token is configured and the request does not show that its sender knows it
+     */
+    public Visitor admit(HttpServerRequest request) {
+        if (Callers.isOperator(request)) {
+            return Visitor.ANYBODY;
+        }
+        return stages.settings()
+                .peers()
+                .tokenFile()
+                .map(file -> admit(file, request))
+                .orElse(Visitor.ANYBODY);
+    }
+
+    /**
+     * Admits the request only if it is proven with the given key and addressed to this node. The plain token and the
+     * command socket do not count.
+     *
+     * @throws NotAuthorizedException when it is not proven; the response carries a nonce
+     * @throws ForbiddenException when its sender is no node of the fleet
+     */
+    public Proven admitProof(HttpServerRequest request, PeerKey key) {
+        PeerRequest.Signed signed = PeerRequest.read(request.getHeader("Authorization"))
+                .orElseThrow(() -> new NotAuthorizedException(
+                        "only the sidecar of another node may read this; a bearer token does not open it",
+                        PeerRequest.challenge(nonces.current())));
+        byProof(signed, key, request).requireMeans(stages.settings().node());
+        Admission admission = admission(request);
+        if (admission != Admission.LISTED) {
+            throw new ForbiddenException(admission.refusal());
+        }
+        return new Proven(signed.question(), key);
+    }
+
+    /** Returns whether the sender of an admitted request is a node of the fleet, and takes note of its call. */
+    public Admission admission(HttpServerRequest request) {
+        return Callers.isOperator(request)
+                ? Admission.LISTED
+                : stages.peers()
+                        .membership()
+                        .admit(PeerCall.read(request.getHeader(PeerCall.HEADER), Callers.address(request)));
+    }
+
+    private Visitor admit(Path file, HttpServerRequest request) {
+        PeerToken.Loaded known = read(file);
+        Optional<PeerRequest.Signed> signed = PeerRequest.read(request.getHeader("Authorization"));
+        return signed.isPresent() ? byProof(signed.get(), known.key(), request) : byToken(file, known.key(), request);
+    }
+
+    private PeerToken.Loaded read(Path file) {
+        try {
+            return token.read(file);
+        } catch (IOException unreadable) {
+            tokens.unreadable(unreadable);
+            throw new ForbiddenException(UNREADABLE);
+        }
+    }
+
+    private Visitor byProof(PeerRequest.Signed signed, PeerKey key, HttpServerRequest request) {
+        PeerRequest question = signed.question();
+        if (!PeerKey.isSame(key.proofOf(question), signed.proof())) {
+            if (tokens.isOneTooMany(request)) {
+                throw new TooManyWrongTokensException(Callers.address(request), true);
+            }
+            throw unknown();
+        }
+        connections.proven(request);
+        if (!nonces.take(question)) {
+            throw unknown();
+        }
+        return new Visitor(Optional.of(nonces.current()), Optional.of(new Proven(question, key)));
+    }
+
+    private Visitor byToken(Path file, PeerKey key, HttpServerRequest request) {
+        try {
+            tokens.require(file, request, UNREADABLE, REMEDY);
+        } catch (NotAuthorizedException without) {
+            throw unknown();
+        }
+        // Only sidecars are remembered as needing the plain token, not an operator who tries it by hand.
+        if ("outrider".equals(request.getHeader("User-Agent"))) {
+            token.callers()
+                    .called(
+                            InetAddress.ofLiteral(Callers.address(request)),
+                            key,
+                            stages.settings().peers().interval());
+        }
+        return new Visitor(Optional.of(nonces.current()), Optional.empty());
+    }
+
+    private NotAuthorizedException unknown() {
+        return new NotAuthorizedException(REMEDY, "Bearer", PeerRequest.challenge(nonces.current()));
+    }
+}

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.report.api.access;
+
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.NotAuthorizedException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.report.stages.Stages;
+
+/**
+ * Decides who may make changes. The operator on the command socket always may. If a token is configured, any client
+ * that presents it may. Without a token, only direct clients on this machine may, and of web pages only the sidecar's
+ * own.
+ */
+@ApplicationScoped
+public class WriteAccess {
+    private final Stages stages;
+    private final TokenCheck tokens;
+    private final Callers callers;
+
+    WriteAccess(Stages stages, TokenCheck tokens, Callers callers) {
+        this.stages = stages;
+        this.tokens = tokens;
+        this.callers = callers;
+    }
+
+    /**
+     * Returns normally if the request may make a change. Call it on a worker thread.
+     *
+     * @throws NotAuthorizedException without the right token, where one is configured
+     * @throws TooManyWrongTokensException when the caller presented too many wrong ones
+     * @throws ForbiddenException when no token is configured and the request comes from elsewhere
+     */
+    public void require(HttpServerRequest request) {
+        if (Callers.isOperator(request)) {
+            return;
+        }
+        Optional<Path> file = stages.settings().api().tokenFile();
+        if (file.isPresent()) {
+            tokens.require(
+                    file.get(),
+                    request,
+                    "the sidecar cannot read api.token_file, so it refuses every change: look at its log",
+                    "a change needs a token: send 'Authorization: Bearer TOKEN' with the one in api.token_file");
+        } else {
+            requireInPerson(request);
+        }
+    }
+
+    private void requireInPerson(HttpServerRequest request) {
+        switch (callers.of(request)) {
+            case Caller.Operator() -> {}
+            case Caller.InPerson() -> requireOwnPage(request);
+            case Caller.Forwarded(String evidence) ->
+                throw new ForbiddenException("a proxy forwarded this request (" + evidence
+                        + "), and without a token only this machine may change something: set api.token_file");
+            case Caller.Elsewhere() ->
+                throw new ForbiddenException(
+                        "without a token only this machine may change something: set api.token_file");
+        }
+    }
+
+    /**
+     * Refuses foreign web pages by their Origin header: a page must not control the sidecar of the machine whose
+     * browser shows it.
+     */
+    private static void requireOwnPage(HttpServerRequest request) {
+        String origin = request.getHeader("Origin");
+        if (origin != null && !SameOriginCheck.is(origin, request.scheme(), request.getHeader("Host"))) {
+            throw new ForbiddenException(
+                    "without a token a web page may change something only if it is the sidecar's own,"
+                            + " opened on this machine as 127.0.0.1 or localhost: set api.token_file");
+        }
+    }
+}

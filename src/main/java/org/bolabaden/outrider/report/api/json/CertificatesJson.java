@@ -1,0 +1,148 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.report.stages.Stages;
+
+/** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
+@RegisterForReflection
+public final class CertificatesJson {
+    private CertificatesJson() {}
+
+    /**
+     * All certificates that this node knows of.
+     *
+     * @param shared whether {@code certificates:} is set on this node
+     * @param certificates one entry for each set of names that the fleet holds or needs a certificate for
+     * @param edge the certificates that this node's proxy presents, whatever their origin
+     */
+    public record Listing(boolean shared, List<OfNames> certificates, List<AtEdge> edge, List<Trouble> problems) {}
+
+    /**
+     * The state of the certificate for one set of host names.
+     *
+     * @param certificate the newest valid one that a node holds; absent: there is none yet
+     * @param heldBy the nodes that answer and hold it
+     * @param missingAt the nodes that answer, have {@code certificates:}, and do not hold it
+     * @param state what the ordering node does now or next
+     * @param due when it is ordered next
+     * @param failure the last order that failed, until one succeeds
+     * @param skipped true if no certificate is expected for these names; {@code state} says why
+     */
+    public record OfNames(
+            List<String> names,
+            Optional<Issued> certificate,
+            List<String> heldBy,
+            List<String> missingAt,
+            Optional<String> state,
+            Optional<Instant> due,
+            Optional<OrderFailure> failure,
+            boolean skipped) {}
+
+    /**
+     * A certificate that a node holds.
+     *
+     * @param origin {@code ordered} or {@code imported}
+     * @param by the node that ordered or imported it
+     */
+    public record Issued(
+            String fingerprint, Instant notBefore, Instant notAfter, boolean valid, String origin, String by) {}
+
+    /** A certificate order that failed, with its reason and remedy. */
+    public record OrderFailure(String node, Instant at, String reason, String remedy) {}
+
+    /** A certificate that this node's proxy presents for the listed hosts. */
+    public record AtEdge(List<String> names, Instant notAfter, boolean valid, List<String> hosts) {}
+
+    /** A problem that leaves clients without a valid certificate, now or soon. */
+    public record Trouble(String title, String why, String next) {}
+
+    /** The sets of names for which this node is ordering a certificate now. */
+    public record Renewals(List<List<String>> renewing) {}
+
+    public static Listing of(Stages stages, Instant now) {
+        CertificateStage stage = stages.certificates();
+        Map<String, List<CertificateFacts>> byNode = new TreeMap<>();
+        stage.report().ifPresent(own -> {
+            byNode.put(stages.settings().node().value(), own.held());
+            stage.peers().stream()
+                    .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                    .forEach(peer -> peer.report()
+                            .ifPresent(report -> byNode.put(peer.node().value(), report.held())));
+        });
+        return new Listing(
+                stage.report().isPresent(),
+                sets(byNode, stages.orderer().orders(), now),
+                stages.edgeCertificates().shown().entrySet().stream()
+                        .map(shown -> new AtEdge(
+                                shown.getKey().names().names(),
+                                shown.getKey().notAfter(),
+                                !shown.getKey().isExpired(now),
+                                shown.getValue()))
+                        .toList(),
+                Stream.concat(stage.faults().stream(), stages.edgeCertificates().faults().stream())
+                        .map(one -> new Trouble(one.title(), one.why(), one.next()))
+                        .toList());
+    }
+
+    static List<OfNames> sets(
+            Map<String, List<CertificateFacts>> byNode, List<CertificateOrderer.Order> orders, Instant now) {
+        Map<NameSet, CertificateFacts> newest =
+                NewestValid.of(byNode.values().stream().flatMap(List::stream).toList(), now);
+        return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderer.Order::names))
+                .distinct()
+                .sorted()
+                .map(names -> set(
+                        names,
+                        Optional.ofNullable(newest.get(names)),
+                        orders.stream()
+                                .filter(order -> order.names().equals(names))
+                                .findFirst(),
+                        byNode,
+                        now))
+                .toList();
+    }
+
+    private static OfNames set(
+            NameSet names,
+            Optional<CertificateFacts> newest,
+            Optional<CertificateOrderer.Order> order,
+            Map<String, List<CertificateFacts>> byNode,
+            Instant now) {
+        List<String> holders = byNode.entrySet().stream()
+                .filter(node -> node.getValue().stream()
+                        .anyMatch(one ->
+                                newest.map(CertificateFacts::fingerprint).equals(Optional.of(one.fingerprint()))))
+                .map(Map.Entry::getKey)
+                .toList();
+        return new OfNames(
+                names.names(),
+                newest.map(one -> new Issued(
+                        one.fingerprint(),
+                        one.notBefore(),
+                        one.notAfter(),
+                        NewestValid.isValid(one, now),
+                        one.origin().method().word(),
+                        one.origin().node().value())),
+                holders,
+                byNode.keySet().stream()
+                        .filter(node -> newest.isPresent() && !holders.contains(node))
+                        .toList(),
+                order.map(CertificateOrderer.Order::state).filter(state -> !state.isEmpty()),
+                order.flatMap(CertificateOrderer.Order::due),
+                order.flatMap(CertificateOrderer.Order::failure)
+                        .map(last -> new OrderFailure(last.node(), last.at(), last.reason(), last.remedy())),
+                order.filter(CertificateOrderer.Order::skipped).isPresent());
+    }
+}

@@ -1,0 +1,113 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+
+/** This node's public DNS records as JSON. This is public API: change it only on purpose. */
+@RegisterForReflection
+public final class DnsJson {
+    private DnsJson() {}
+
+    /**
+     * A summary of the state of this node's DNS records.
+     *
+     * @param status {@code ok}, {@code starting}, {@code failing} or {@code degraded}
+     * @param reason what is wrong; absent: nothing
+     */
+    public record Summary(String status, Optional<String> reason) {}
+
+    /**
+     * This node's public DNS records.
+     *
+     * @param status {@code ok}, {@code starting}, {@code failing} or {@code degraded}
+     * @param provider the host of the zone
+     * @param records the sets of records that this node has a part in
+     * @param looked when the zone was last read; absent: not yet
+     * @param lastChange the last change of the zone by this node since its start
+     * @param error why the zone cannot be read or updated
+     * @param edge why this node's own proxies are considered dead
+     */
+    public record Dns(
+            String status,
+            String provider,
+            List<RecordSet> records,
+            Optional<Instant> looked,
+            Optional<LastChange> lastChange,
+            Optional<Trouble> error,
+            Optional<String> edge) {}
+
+    /**
+     * All DNS records of one name and type.
+     *
+     * @param state the state of this node's record: {@code published}, {@code withdrawn}, {@code last},
+     *     {@code waiting}, {@code changing}, {@code refused} or {@code unknown}
+     * @param wanted the address that this node's record should have; absent if there should be no record, or the
+     *     address is unknown
+     * @param next the next changes
+     * @param observed the records that the zone had
+     */
+    public record RecordSet(
+            String name,
+            String type,
+            String state,
+            String reason,
+            Optional<String> wanted,
+            List<String> next,
+            List<Observed> observed) {}
+
+    /**
+     * One DNS record in the zone.
+     *
+     * @param node the record's owner according to its mark; absent if it has no mark
+     * @param leaving whether it is about to be removed
+     */
+    public record Observed(String address, Optional<String> node, boolean leaving, int ttl, boolean proxied) {}
+
+    public record LastChange(Instant at, String change, String reason) {}
+
+    public record Trouble(Instant since, String reason) {}
+
+    static Summary summary(DnsStatus status) {
+        return new Summary(status.word(), status.complaint());
+    }
+
+    /** Converts the state of this node's DNS records to JSON. */
+    public static Dns dns(DnsStatus status) {
+        return new Dns(
+                status.word(),
+                status.provider(),
+                status.sets().stream().map(DnsJson::set).toList(),
+                status.looked(),
+                status.lastChange().map(made -> new LastChange(made.at(), made.words(), made.reason())),
+                status.trouble().map(trouble -> new Trouble(trouble.since(), trouble.words())),
+                status.edge());
+    }
+
+    private static RecordSet set(DnsStatus.OfSet set) {
+        SetPlan plan = set.plan();
+        return new RecordSet(
+                plan.key().name(),
+                plan.key().type().name(),
+                plan.standing().word(),
+                plan.reason(),
+                set.wanted().map(InetAddress::getHostAddress),
+                plan.changes().stream().map(Change::words).toList(),
+                set.observed().stream().map(DnsJson::observed).toList());
+    }
+
+    private static Observed observed(ZoneRecord record) {
+        return new Observed(
+                record.address().getHostAddress(),
+                record.mark().node(),
+                record.mark().leaving(),
+                record.ttl(),
+                record.proxied());
+    }
+}

@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
+@RegisterForReflection
+public final class DrainsJson {
+    private DrainsJson() {}
+
+    /**
+     * A drain: a node, service or backend that takes no new sessions.
+     *
+     * @param target a node, a service, or {@code service/host:port}
+     * @param kind {@code node}, {@code service} or {@code backend}
+     * @param reason the drain's purpose; absent if none was given
+     * @param until when the drain expires; absent if it does not
+     * @param forced whether it holds even if no other backend can serve
+     * @param by the node on which it was made
+     * @param sessions the sessions that HAProxy and Traefik still have open to the target; absent if neither says
+     * @param serving the target's backends that still get new sessions, because no other can serve or a proxy was not
+     *     updated yet; absent if the sessions are
+     * @param peers the drain's state on the other nodes, if there are any
+     * @param warnings why moving a primary for the drain may have lost writes; only in the response to that request
+     * @param closes the maintenance page that visitors get; absent unless a site is drained by its name
+     */
+    public record Drain(
+            String target,
+            String kind,
+            Optional<String> reason,
+            Instant since,
+            Optional<Instant> until,
+            boolean forced,
+            String by,
+            Optional<Long> sessions,
+            Optional<List<String>> serving,
+            List<DrainThere> peers,
+            Optional<List<String>> warnings,
+            Optional<ClosedSite> closes) {
+
+        public Drain warning(List<String> all) {
+            return new Drain(
+                    target,
+                    kind,
+                    reason,
+                    since,
+                    until,
+                    forced,
+                    by,
+                    sessions,
+                    serving,
+                    peers,
+                    Optional.of(all).filter(some -> !some.isEmpty()),
+                    closes);
+        }
+    }
+
+    /**
+     * A site whose visitors get the maintenance page.
+     *
+     * @param site the name by which it was drained
+     * @param message the page's text; absent for the usual one
+     */
+    public record ClosedSite(String site, Optional<String> message) {}
+
+    /**
+     * The state of a drain on another node, as that node last reported it.
+     *
+     * @param node the other node
+     * @param up whether its sidecar answers
+     * @param inForce whether it knows of the drain
+     * @param sessions the sessions that its proxies still have open; absent if they do not say
+     * @param serving whether one of its proxies still gives the target new sessions
+     */
+    public record DrainThere(String node, boolean up, boolean inForce, Optional<Long> sessions, boolean serving) {}
+
+    /**
+     * The options of a drain, all of which may be left out.
+     *
+     * @param reason the drain's purpose: one line of at most 200 characters
+     * @param time how long it lasts, {@code 1s} to {@code 365d}, such as {@code 30m}; absent for no limit
+     * @param force drain even the last healthy backend of a service, or a primary
+     * @param movePrimary have the Sentinels elect another primary first, if the target has one that they monitor
+     * @param message the text of a site's maintenance page: one line of at most 200 characters
+     */
+    @Schema(name = "DrainRequest")
+    public record DrainRequest(
+            Optional<String> reason,
+            @Schema(name = "for") Optional<String> time,
+            Optional<Boolean> force,
+            @Schema(name = "move_primary") Optional<Boolean> movePrimary,
+            Optional<String> message) {}
+
+    public static List<Drain> drains(Stages stages) {
+        return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
+    }
+
+    /** Returns the drains without their session counts, which would cost a query to HAProxy. */
+    static List<Drain> withoutSessions(Stages stages) {
+        return drains(stages, Map.of());
+    }
+
+    private static List<Drain> drains(Stages stages, Map<BackendId, SessionCount.Busy> busy) {
+        return stages.drains().inForce().all().stream()
+                .map(drain -> drain(drain, stages, busy))
+                .toList();
+    }
+
+    public static Drain drain(
+            org.bolabaden.outrider.health.drain.Drain drain, Stages stages, Map<BackendId, SessionCount.Busy> busy) {
+        Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
+        List<BackendId> drained = drain.target().among(stages.drainable());
+        drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));
+        // A node without backends has no sessions, although HAProxy says nothing of it.
+        Optional<Map<BackendId, SessionCount.Busy>> open =
+                Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
+        return new Drain(
+                drain.target().toString(),
+                drain.target().kind().word(),
+                drain.reason(),
+                drain.since(),
+                drain.until(),
+                drain.forced(),
+                drain.by().value(),
+                open.map(known -> known.values().stream()
+                        .mapToLong(SessionCount.Busy::sessions)
+                        .sum()),
+                open.map(known -> known.entrySet().stream()
+                        .filter(server -> server.getValue().serving())
+                        .map(server -> server.getKey().toString())
+                        .toList()),
+                stages.peers().fleet().members().stream()
+                        .map(peer -> there(drain.id(), peer))
+                        .toList(),
+                Optional.empty(),
+                drain.closure().map(closure -> new ClosedSite(closure.site(), closure.message())));
+    }
+
+    private static DrainThere there(DrainId drain, Peer peer) {
+        Optional<RemainingSessions> left =
+                peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
+        return new DrainThere(
+                peer.node().value(),
+                peer.up(),
+                left.isPresent(),
+                left.flatMap(RemainingSessions::sessions),
+                left.map(RemainingSessions::serving).orElse(false));
+    }
+}

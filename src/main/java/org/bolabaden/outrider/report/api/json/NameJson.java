@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.ws.rs.NotFoundException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
+import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.frontdoor.NameLookups;
+import org.bolabaden.outrider.report.stages.JudgedState;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.Destination;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.StepResult;
+import org.bolabaden.outrider.report.verdict.VisitorSteps;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * The steps that a visitor of one name takes at this node, as JSON. This is public API: change it only on purpose.
+ *
+ * @param service the service that gets the requests; absent if the name has become none
+ * @param curl the command that repeats this node's own request; absent unless that has got a bad answer
+ */
+@RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, VisitorStep.class})
+public record NameJson(String name, Optional<String> service, List<StepResult> steps, Optional<String> curl) {
+
+    private static final Duration LOOKUP = Duration.ofMillis(700);
+    private static final Duration ANSWER = Duration.ofSeconds(3);
+
+    /** Has Outrider's own request sent now, and waits a moment for its answer. */
+    public static void ask(String asked, Stages stages) throws InterruptedException {
+        stages.frontDoor().askNow(nameOf(asked, stages), ANSWER);
+    }
+
+    private static String nameOf(String asked, Stages stages) {
+        try {
+            return AskedService.passed(asked, stages)
+                    .map(PassedService::service)
+                    .orElseGet(() -> AskedService.find(asked, stages).service())
+                    .name()
+                    .value();
+        } catch (NotFoundException noService) {
+            return hostOf(asked);
+        }
+    }
+
+    private static String hostOf(String asked) {
+        return asked.replaceFirst("^https?://", "").replaceFirst("[:/?#].*", "").toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Follows a visitor of a host, a host with a path, or a service's first host.
+     *
+     * @throws NotFoundException if nothing asks for the name, or its service has no host name
+     */
+    public static NameJson of(String asked, Stages stages) throws InterruptedException {
+        String typed = hostOf(asked);
+        JudgedState judged = stages.verdict().judge();
+        Optional<PassedService> passed = AskedService.passed(asked, stages);
+        if (passed.isPresent()) {
+            return of(passed.get().copies().name().host(), Optional.of(Destination.of(passed.get())), judged, stages);
+        }
+        ServicePlan plan;
+        try {
+            plan = AskedService.find(asked, stages);
+        } catch (NotFoundException noService) {
+            VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), typed, Optional.empty());
+            if (!steps.isWanted()) {
+                throw noService;
+            }
+            return new NameJson(typed, Optional.empty(), lookedUp(typed, steps, stages), steps.curl());
+        }
+        Optional<DiscoveredRoute> route = plan.service().route();
+        boolean isOneOfItsHosts = plan.service().section() == Section.HTTP
+                && route.map(own -> own.host().covers(typed) && HostName.isValid(typed))
+                        .orElseGet(() -> plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed)));
+        String host = (isOneOfItsHosts
+                        ? Optional.of(typed)
+                        : route.map(DiscoveredRoute::askedName).or(() -> ServiceHosts.of(plan.service()).findFirst()))
+                .orElseThrow(() ->
+                        new NotFoundException("the service " + plan.service().name() + " has no host name"));
+        return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);
+    }
+
+    private static NameJson of(String host, Optional<Destination> to, JudgedState judged, Stages stages)
+            throws InterruptedException {
+        VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), host, to);
+        return new NameJson(
+                host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
+    }
+
+    private static List<StepResult> lookedUp(String host, VisitorSteps steps, Stages stages)
+            throws InterruptedException {
+        if (!steps.hasFullName()) {
+            return steps.all(List.of(), false);
+        }
+        NameLookups.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
+        return steps.all(answer.addresses(), answer.denied());
+    }
+}

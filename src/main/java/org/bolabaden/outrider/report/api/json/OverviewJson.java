@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import org.bolabaden.outrider.report.history.Incident;
+import org.bolabaden.outrider.report.history.Uptime;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.Traffic;
+
+/**
+ * The overall verdict and its causes, as JSON. This is public API: change it only on purpose.
+ *
+ * @param causes the worst first
+ * @param more how many causes are left out
+ */
+@RegisterForReflection(
+        targets = {
+            OverviewJson.class,
+            Cause.class,
+            Cause.About.class,
+            CauseKind.class,
+            Condition.class,
+            Incident.class,
+            Uptime.class,
+            Traffic.class
+        })
+public record OverviewJson(Condition condition, String headline, List<Cause> causes, int more) {
+    private static final int MOST = 50;
+
+    public static OverviewJson of(Verdict verdict) {
+        List<Cause> shown = verdict.causes().stream().limit(MOST).toList();
+        return new OverviewJson(
+                verdict.condition(), verdict.headline(), shown, verdict.causes().size() - shown.size());
+    }
+
+    /** Returns this overview with only the causes that take the given service down. */
+    public OverviewJson takingDown(String service) {
+        return new OverviewJson(
+                condition,
+                headline,
+                causes.stream().filter(cause -> cause.down().contains(service)).toList(),
+                0);
+    }
+}

@@ -1,0 +1,93 @@
+package org.bolabaden.outrider.report.api.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.report.stages.Stages;
+
+/** The sidecars of the other nodes as JSON. This is public API: change it only on purpose. */
+@RegisterForReflection
+public final class PeerJson {
+    private PeerJson() {}
+
+    /**
+     * Another node's sidecar, as this node sees it. Its last report is kept while it does not answer.
+     *
+     * @param state {@code up}, {@code down}: three polls in a row had no good answer, or {@code unknown}: not polled
+     *     often enough yet
+     * @param since since when it is in that state
+     * @param lastSeen when its last good answer came
+     * @param reason why the last poll had no good answer
+     * @param registry the version of the registry that it serves
+     * @param inStep whether that is the one that this node serves
+     * @param isolated why it seems to be cut off from all others
+     * @param sees whether it reaches each of its own peers
+     * @param notUp the backends that it does not judge up, the first hundred
+     * @param sentToken whether it is sent the token of {@code peers.token_file} itself, which releases without proofs
+     *     require
+     * @param heardBy the peer that passes its reports on, where it does not answer this node
+     */
+    public record Peer(
+            String node,
+            String url,
+            String state,
+            boolean up,
+            Instant since,
+            Optional<Instant> lastSeen,
+            Optional<String> reason,
+            Optional<String> version,
+            Optional<String> registry,
+            Optional<Boolean> inStep,
+            @JsonProperty("isolated") Optional<String> isolated,
+            int drains,
+            Map<String, Boolean> sees,
+            List<String> notUp,
+            boolean sentToken,
+            Optional<String> heardBy) {}
+
+    private static final int MOST = 100;
+
+    public static List<Peer> peers(Stages stages) {
+        String registry = stages.services().files();
+        return stages.peers().fleet().members().stream()
+                .map(peer -> peer(peer, registry))
+                .toList();
+    }
+
+    private static Peer peer(org.bolabaden.outrider.fleet.peers.Peer peer, String registry) {
+        Optional<NodeReport> view = peer.view();
+        Map<String, Boolean> sees = new TreeMap<>();
+        view.ifPresent(told -> told.sees().forEach((node, up) -> sees.put(node.value(), up)));
+        return new Peer(
+                peer.node().value(),
+                peer.url().toString(),
+                peer.contact().word(),
+                peer.up(),
+                peer.since(),
+                peer.heard(),
+                peer.fault(),
+                view.map(NodeReport::software),
+                view.map(NodeReport::registry),
+                view.map(told -> told.registry().equals(registry)),
+                view.flatMap(NodeReport::isolated),
+                view.map(told -> told.drains().drains().all().size()).orElse(0),
+                sees,
+                view.map(PeerJson::notUp).orElse(List.of()),
+                peer.sentToken(),
+                peer.heardOnlyBy().map(NodeName::value));
+    }
+
+    private static List<String> notUp(NodeReport view) {
+        return view.notUp().entrySet().stream()
+                .map(entry -> entry.getKey() + " " + entry.getValue().word())
+                .sorted()
+                .limit(MOST)
+                .toList();
+    }
+}

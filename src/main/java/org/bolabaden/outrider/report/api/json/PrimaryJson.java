@@ -1,0 +1,154 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
+import org.bolabaden.outrider.health.sentinel.answers.Epoch;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Offered;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Unknown;
+import org.bolabaden.outrider.health.sentinel.decision.Primary.Withheld;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Primaries and their failovers as JSON. This is public API: change it only on purpose. */
+@RegisterForReflection
+public final class PrimaryJson {
+    private PrimaryJson() {}
+
+    /**
+     * The primary of a service.
+     *
+     * @param state {@code offered}, {@code withheld} or {@code unknown}
+     * @param source how it is determined: {@code by hand}, {@code role} or "sentinel"
+     * @param master the name under which the Sentinels monitor it
+     * @param backend the backend that is offered as the primary
+     * @param since since when it is offered or withheld
+     * @param epoch the Sentinel epoch at which it was chosen
+     * @param proof the evidence for the primary, or why there is none
+     * @param minReplicas the replicas that it requires before it accepts a write; absent if it does not say
+     */
+    public record Primary(
+            String state,
+            String source,
+            Optional<String> master,
+            Optional<String> backend,
+            Optional<Instant> since,
+            Optional<Long> epoch,
+            String proof,
+            Optional<MinReplicas> minReplicas,
+            List<Sentinel> sentinels,
+            List<Server> servers) {}
+
+    /**
+     * One Redis Sentinel.
+     *
+     * @param names the server that it names as the primary
+     * @param tilt whether it is in TILT mode, in which it does not trust its own timing
+     * @param reason what is wrong with it
+     */
+    public record Sentinel(
+            String address,
+            Optional<String> id,
+            boolean up,
+            Instant since,
+            Optional<String> names,
+            Optional<Long> epoch,
+            boolean tilt,
+            Optional<String> reason) {}
+
+    /**
+     * The role that one Redis backend reports for itself.
+     *
+     * @param role {@code master}, {@code replica} or {@code unknown}
+     * @param of the primary that it replicates from
+     */
+    public record Server(String backend, boolean up, String role, Optional<String> of, Optional<String> reason) {}
+
+    /** One change of a primary. */
+    public record Failover(
+            String service, Optional<String> from, Optional<String> to, Optional<Long> epoch, List<Step> steps) {}
+
+    /**
+     * One step of a failover.
+     *
+     * @param step {@code sdown}, {@code odown}, {@code elected}, {@code selected}, {@code promoted}, {@code offered},
+     *     {@code applied}, {@code sessions_cut}, {@code confirmed} or {@code abandoned}
+     * @param afterMs milliseconds since the first step
+     */
+    public record Step(String step, Instant at, long afterMs, String detail) {}
+
+    static Primary primary(PrimaryStatus status) {
+        var primary = status.primary();
+        return new Primary(
+                state(status),
+                status.source(),
+                status.master(),
+                primary.offered().map(BackendId::endpoint).map(Endpoint::toString),
+                switch (primary) {
+                    case Offered offered -> Optional.of(offered.since());
+                    case Withheld withheld -> Optional.of(withheld.since());
+                    case Unknown unknown -> Optional.empty();
+                },
+                primary instanceof Offered offered ? offered.epoch().map(Epoch::value) : Optional.empty(),
+                primary.reason(),
+                status.minReplicas(),
+                status.sentinels().stream().map(PrimaryJson::sentinel).toList(),
+                status.servers().stream().map(PrimaryJson::server).toList());
+    }
+
+    static String state(PrimaryStatus status) {
+        return switch (status.primary()) {
+            case Offered offered -> "offered";
+            case Withheld withheld -> "withheld";
+            case Unknown unknown -> "unknown";
+        };
+    }
+
+    private static Sentinel sentinel(PrimaryStatus.OfSentinel one) {
+        return new Sentinel(
+                one.address().toString(),
+                one.id().map(SentinelId::value),
+                one.up(),
+                one.since(),
+                one.names().map(Endpoint::toString),
+                one.epoch().map(Epoch::value),
+                one.tilt(),
+                one.reason());
+    }
+
+    private static Server server(PrimaryStatus.OfServer one) {
+        return new Server(
+                one.backend().endpoint().toString(),
+                one.up(),
+                one.role(),
+                one.of().map(Endpoint::toString),
+                one.reason());
+    }
+
+    static List<Failover> failovers(PrimaryStatus status) {
+        return status.failovers().stream().map(PrimaryJson::failover).toList();
+    }
+
+    private static Failover failover(org.bolabaden.outrider.health.sentinel.decision.Failover one) {
+        var steps = one.steps();
+        Instant first =
+                steps.stream().map(step -> step.at()).min(Instant::compareTo).orElse(Instant.EPOCH);
+        return new Failover(
+                one.service().value(),
+                one.from().map(Endpoint::toString),
+                one.to().map(Endpoint::toString),
+                one.epoch().map(Epoch::value),
+                steps.stream()
+                        .map(step -> new Step(
+                                step.kind().word(),
+                                step.at(),
+                                Duration.between(first, step.at()).toMillis(),
+                                step.detail()))
+                        .toList());
+    }
+}

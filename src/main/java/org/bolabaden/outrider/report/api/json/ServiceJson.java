@@ -1,0 +1,349 @@
+package org.bolabaden.outrider.report.api.json;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.Traffic;
+
+/** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
+@RegisterForReflection
+public final class ServiceJson {
+    private ServiceJson() {}
+
+    /**
+     * A service and the backends that serve it.
+     *
+     * @param panic why the service is in panic mode, which ignores its verdicts
+     * @param muted why the events of its backends are muted
+     * @param healthy how many of its backends are up
+     * @param serving the backends that requests go to now, according to the proxy
+     * @param primary its primary; absent: it has none
+     * @param failovers the last changes of the primary, the newest last; absent: it has none
+     * @param discovered its route from container labels; absent for a service of services.yaml
+     * @param traffic its traffic in the last minute on this node; absent if no proxy reports it
+     * @param fromContainers how a container on this node reaches it; absent unless it is a tcp service
+     */
+    public record Service(
+            String name,
+            String section,
+            List<String> aliases,
+            Optional<Integer> port,
+            String balance,
+            int healthy,
+            int total,
+            Optional<String> panic,
+            Optional<String> muted,
+            List<String> serving,
+            List<Backend> backends,
+            Optional<PrimaryJson.Primary> primary,
+            Optional<List<PrimaryJson.Failover>> failovers,
+            Optional<DiscoveredJson.Route> discovered,
+            Optional<Traffic> traffic,
+            Optional<ContainerAccess> fromContainers) {}
+
+    /**
+     * A backend, with its verdict and its planned state.
+     *
+     * @param backend its host and port
+     * @param up whether it is judged fit to serve, and its proxy has not taken it out
+     * @param status {@code unverified}, {@code up}, {@code held}, {@code absent} or {@code down}: the verdict of
+     *     Outrider's own checks
+     * @param state {@code ready}, {@code drain} or {@code maint}: what the plan gives it
+     * @param role {@code active} or {@code fallback}
+     * @param since since when it has that status
+     * @param reason the verdict's rule and evidence, for people
+     * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap},
+     *     {@code busy}, {@code needed}, {@code isolation}, {@code adopted}, or {@code owner} for a passed name
+     * @param evidence the facts that the rule used, as they were then
+     * @param flapPenalty what is left of its penalty for flapping
+     * @param weight the weight that it has in its proxy
+     * @param fullWeight what the registry gives it
+     * @param share the percentage of its usual share of the visitors that the plan leaves it; absent if it has all
+     * @param serving whether new sessions go to it now, according to the proxy
+     * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
+     *     plan does not have it ready
+     * @param planReason why the plan gives it that state and weight
+     * @param muted why its events are muted
+     * @param containers the containers behind it; absent if its node's Docker names none
+     * @param responseMs the mean time of its latest responses through this node; absent if no proxy tells it
+     * @param failing why requests fail there, whatever its checks say
+     */
+    public record Backend(
+            String service,
+            String backend,
+            String node,
+            boolean local,
+            Optional<String> url,
+            Optional<String> address,
+            boolean up,
+            String status,
+            String state,
+            String role,
+            int weight,
+            int fullWeight,
+            Optional<Integer> share,
+            boolean serving,
+            Optional<Proxies.Out> out,
+            Optional<Instant> since,
+            String reason,
+            String rule,
+            Evidence evidence,
+            long flapPenalty,
+            String planReason,
+            Optional<String> muted,
+            Optional<LastCheck> lastCheck,
+            Optional<List<Container>> containers,
+            Optional<Double> responseMs,
+            Optional<String> failing) {}
+
+    /**
+     * A container behind a backend.
+     *
+     * @param image absent if it does not run
+     * @param logs the command that shows its log, on the backend's node
+     */
+    public record Container(String name, Optional<String> image, String logs) {
+        static Container of(CopyContainer container) {
+            return new Container(container.name(), container.image(), "docker logs --tail 50 " + container.name());
+        }
+    }
+
+    /**
+     * The facts on which a verdict is based.
+     *
+     * @param checks the number of checks in a row that agreed
+     * @param lastFailure the reason of the most recent failed check
+     * @param flapPenalty the backend's penalty for flapping
+     * @param heldDownSince since when the backend is held down for flapping
+     */
+    public record Evidence(
+            int checks, Optional<String> lastFailure, int flapPenalty, Optional<Instant> heldDownSince) {}
+
+    /**
+     * The last check of a backend; times in milliseconds.
+     *
+     * @param said the command's output, for a check that runs one
+     */
+    public record LastCheck(
+            Instant at,
+            String type,
+            boolean passed,
+            Optional<String> reason,
+            Optional<String> said,
+            double dnsMs,
+            double connectMs,
+            double tlsMs,
+            double firstByteMs,
+            double totalMs) {}
+
+    /** The current plan: the state and weight of every backend. */
+    public record Plan(long sequence, List<PlannedServer> servers) {}
+
+    /**
+     * What the plan gives a backend.
+     *
+     * @param serving whether new sessions go to it now, according to the proxy
+     * @param out why the proxy gives it none although the plan has it ready
+     */
+    public record PlannedServer(
+            String service,
+            String backend,
+            String node,
+            String state,
+            int weight,
+            String role,
+            boolean serving,
+            String reason,
+            Optional<Proxies.Out> out) {}
+
+    public static List<Service> services(Stages stages) {
+        Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Proxies proxies = stages.proxies();
+        var all = stages.plan();
+        ContainerAccesses accesses = new ContainerAccesses(stages);
+        CopyDetails.Source details = CopyDetails.of(stages);
+        return Stream.concat(
+                        all.services().values().stream()
+                                .map(plan -> service(plan, health, proxies, stages, accesses, details)),
+                        all.routing().passed().stream().map(passed -> PassedServiceJson.of(passed, details)))
+                .toList();
+    }
+
+    /** Returns the service with this name, or the one that serves this host and path. */
+    public static Service service(String name, Stages stages) {
+        CopyDetails.Source details = CopyDetails.of(stages);
+        return AskedService.passed(name, stages)
+                .map(passed -> PassedServiceJson.of(passed, details))
+                .orElseGet(() -> service(
+                        AskedService.find(name, stages),
+                        stages.health().snapshot(),
+                        stages.proxies(),
+                        stages,
+                        new ContainerAccesses(stages),
+                        details));
+    }
+
+    private static Service service(
+            ServicePlan plan,
+            Map<BackendId, BackendHealth> health,
+            Proxies proxies,
+            Stages stages,
+            ContainerAccesses accesses,
+            CopyDetails.Source details) {
+        return service(
+                plan,
+                health,
+                proxies.served(plan),
+                Optional.ofNullable(
+                        stages.primaries().statuses().get(plan.service().name())),
+                Optional.of(stages.history()),
+                accesses.of(plan.service()),
+                details);
+    }
+
+    /**
+     * Converts one service to JSON.
+     *
+     * @param health the health of its backends, as far as they were checked
+     * @param served which backends really get new sessions from the proxy
+     */
+    public static Service service(
+            ServicePlan plan,
+            Map<BackendId, BackendHealth> health,
+            Proxies.Served served,
+            Optional<PrimaryStatus> primary,
+            Optional<HistoryStage> history,
+            Optional<ContainerAccess> fromContainers,
+            CopyDetails.Source details) {
+        var service = plan.service();
+        List<Backend> backends = plan.servers().stream()
+                .map(server -> backend(
+                        plan,
+                        server,
+                        served,
+                        Optional.ofNullable(health.get(server.backend().id())),
+                        history,
+                        details.of(server.backend(), served.serving(server))))
+                .toList();
+        return new Service(
+                service.name().value(),
+                service.section().key(),
+                service.aliases(),
+                service.port().stream().boxed().findFirst(),
+                service.balance().key(),
+                (int) backends.stream().filter(Backend::up).count(),
+                backends.size(),
+                plan.panic(),
+                plan.allMuted(),
+                backends.stream().filter(Backend::serving).map(Backend::backend).toList(),
+                backends,
+                primary.map(PrimaryJson::primary),
+                primary.map(PrimaryJson::failovers),
+                DiscoveredJson.route(service),
+                history.flatMap(past -> past.traffic(service.name().value())),
+                fromContainers);
+    }
+
+    private static Backend backend(
+            ServicePlan plan,
+            ServerPlan server,
+            Proxies.Served served,
+            Optional<BackendHealth> known,
+            Optional<HistoryStage> history,
+            CopyDetails details) {
+        var backend = server.backend();
+        BackendHealth health = known.orElseGet(() -> BackendHealth.unverified(Instant.now()));
+        BackendVerdict verdict = health.verdict();
+        var evidence = verdict.evidence();
+        return new Backend(
+                backend.id().service().value(),
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                backend.local(),
+                backend.url().map(Object::toString),
+                server.address().map(InetAddress::getHostAddress),
+                verdict.up() && served.out(server).isEmpty(),
+                verdict.status().word(),
+                server.admin().word(),
+                server.role().word(),
+                served.weights(server).now(),
+                backend.weight().value(),
+                server.share().map(share -> share.percent().points()),
+                served.serving(server),
+                served.out(server),
+                known.map(any ->
+                        history.map(past -> past.since(backend.id(), verdict)).orElse(verdict.since())),
+                verdict.reason(),
+                verdict.rule().word(),
+                new Evidence(
+                        evidence.checks(),
+                        evidence.lastFailure().map(Object::toString),
+                        evidence.penalty(),
+                        evidence.heldDownSince()),
+                Math.round(health.flap().penalty(Instant.now())),
+                server.reason(),
+                plan.muted(backend.id()),
+                health.last().map(last -> check(backend.check().type(), last)),
+                details.containers(),
+                details.responseMicros().map(micros -> micros / 1_000.0),
+                details.failing());
+    }
+
+    private static LastCheck check(String type, ProbeResult last) {
+        ProbeResult.Timings timings = last.timings();
+        return new LastCheck(
+                last.at(),
+                type,
+                last.passed(),
+                last.failure().map(Object::toString),
+                last.observed().said().filter(line -> !line.isEmpty()),
+                milliseconds(timings.dns()),
+                milliseconds(timings.connect()),
+                milliseconds(timings.tls()),
+                milliseconds(timings.firstByte()),
+                milliseconds(timings.total()));
+    }
+
+    private static double milliseconds(long nanos) {
+        return Math.round(nanos / 1_000.0) / 1_000.0;
+    }
+
+    public static Plan plan(Stages stages) {
+        List<PlannedServer> servers = new ArrayList<>();
+        Proxies proxies = stages.proxies();
+        stages.plan().services().values().forEach(service -> {
+            Proxies.Served served = proxies.served(service);
+            service.servers().forEach(server -> servers.add(planned(server, served)));
+        });
+        return new Plan(stages.plan().sequence(), servers);
+    }
+
+    private static PlannedServer planned(ServerPlan server, Proxies.Served served) {
+        return new PlannedServer(
+                server.backend().id().service().value(),
+                server.backend().id().endpoint().toString(),
+                server.backend().node().value(),
+                server.admin().word(),
+                served.weights(server).now(),
+                server.role().word(),
+                served.serving(server),
+                server.reason(),
+                served.out(server));
+    }
+}

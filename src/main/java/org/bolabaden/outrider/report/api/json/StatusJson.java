@@ -1,0 +1,215 @@
+package org.bolabaden.outrider.report.api.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.render.OutputStatus;
+import org.bolabaden.outrider.config.distribution.DistributionStatus;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.observe.Version;
+
+/** The sidecar's status as JSON. This is public API: change it only on purpose. */
+@RegisterForReflection
+public final class StatusJson {
+    private StatusJson() {}
+
+    /**
+     * A summary of this sidecar's state.
+     *
+     * @param status {@code ok} or {@code degraded}, as {@link Verdict#isOk} decides
+     * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
+     * @param isolation why the node seems cut off from all others; absent: it does not
+     * @param dns the state of this node's public DNS records; absent: it keeps none
+     * @param discovery why this node's Traefik cannot be queried for its routes; absent if it can, or discovery is off
+     * @param drains what is drained, without the sessions that are left: {@code /api/v1/drains} has them
+     * @param overview the overall verdict and its causes, including those on other nodes
+     * @param unverified the names whose checks pass, and that the proxy was not seen to serve; absent: there is none
+     */
+    public record Status(
+            String status,
+            String node,
+            String version,
+            Instant started,
+            RegistryStatus registry,
+            HaproxyStatus haproxy,
+            List<Output> outputs,
+            Counts services,
+            Counts backends,
+            Optional<Counts> peers,
+            @JsonProperty("isolation") Optional<Isolation> isolation,
+            List<DrainsJson.Drain> drains,
+            Optional<DnsJson.Summary> dns,
+            Optional<String> discovery,
+            List<ServiceJson.Backend> unhealthy,
+            Optional<OverviewJson> overview,
+            Optional<List<String>> unverified) {}
+
+    /**
+     * The registry in force, and how it got to this node.
+     *
+     * @param version the hash of its content, equal on every node that has the same files
+     * @param error why it differs from the files
+     * @param method how the files are distributed
+     * @param commit the newest fetched commit; only with git, like branch, fetchedAt and remoteError
+     * @param remoteError why the last fetch failed
+     * @param conflicts Syncthing's conflict copies
+     */
+    public record RegistryStatus(
+            String version,
+            Instant loaded,
+            boolean lastGood,
+            Optional<String> error,
+            String method,
+            Optional<String> branch,
+            Optional<String> commit,
+            Optional<Instant> fetchedAt,
+            Optional<String> remoteError,
+            List<String> conflicts) {}
+
+    /**
+     * The state of the local HAProxy.
+     *
+     * @param configured whether Outrider drives an HAProxy at all
+     * @param steered the backend of each service that Outrider steers in a hand-written haproxy.cfg; empty if there is none
+     * @param followed the socket of the HAProxy whose backends become services; empty if none is followed
+     * @param observed true if Outrider changes nothing in HAProxy; empty otherwise
+     */
+    public record HaproxyStatus(
+            boolean configured,
+            boolean up,
+            Optional<Long> pid,
+            Optional<String> version,
+            Optional<Map<String, String>> steered,
+            Optional<String> followed,
+            Optional<Boolean> observed) {}
+
+    /**
+     * The state of a file that Outrider renders for a proxy.
+     *
+     * @param output its path
+     * @param template what it is rendered from
+     * @param state {@code live}, {@code checking}, {@code pending}, {@code held}, {@code rejected} or {@code failed}
+     * @param since when it came into that state
+     * @param reason why, when it is not live
+     */
+    public record Output(String output, String template, String state, Instant since, Optional<String> reason) {}
+
+    /**
+     * The result of a reload.
+     *
+     * @param status {@code ok} if everything is live; {@code degraded} if the registry or an output does not match the
+     *     files
+     */
+    public record Reloaded(String status, RegistryStatus registry, List<Output> outputs) {}
+
+    public record Counts(int total, int healthy) {}
+
+    /**
+     * An error as RFC 9457 defines it. It is declared here for the native build, which cannot find it in any method's
+     * return type.
+     */
+    public record Problem(String type, String title, int status, String detail) {}
+
+    public static Status status(Stages stages) {
+        List<ServiceJson.Service> services = ServiceJson.services(stages);
+        List<ServiceJson.Backend> backends = services.stream()
+                .flatMap(service -> service.backends().stream())
+                .toList();
+        Collection<Peer> peers = stages.peers().fleet().members();
+        Verdict overview = stages.overview();
+        return new Status(
+                overview.isOk() ? "ok" : "degraded",
+                stages.settings().node().value(),
+                Version.number(),
+                stages.started(),
+                registry(stages),
+                haproxy(stages),
+                outputs(stages.outputs().statuses()),
+                count(services, service -> !service.serving().isEmpty()),
+                count(backends, ServiceJson.Backend::up),
+                peers.isEmpty() ? Optional.empty() : Optional.of(count(peers, Peer::up)),
+                stages.health().isolation(),
+                DrainsJson.withoutSessions(stages),
+                stages.records().status().map(DnsJson::summary),
+                stages.discovery().view().status().fault(),
+                backends.stream()
+                        .filter(backend -> !backend.up() && !isAbsent(backend))
+                        .toList(),
+                Optional.of(OverviewJson.of(overview)),
+                Optional.of(overview.unverified()).filter(names -> !names.isEmpty()));
+    }
+
+    /** Returns whether the backend's node has no container for it now, which is not a fault. */
+    public static boolean isAbsent(ServiceJson.Backend backend) {
+        return backend.status().equals(BackendVerdict.Status.ABSENT.word());
+    }
+
+    private static <T> Counts count(Collection<T> all, Predicate<T> healthy) {
+        return new Counts(all.size(), (int) all.stream().filter(healthy).count());
+    }
+
+    /** Returns whether the registry and all outputs match the configuration files. */
+    private static boolean isSettled(Stages stages) {
+        return stages.registry().error().isEmpty()
+                && stages.distribution().status().remoteError().isEmpty()
+                && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
+    }
+
+    public static RegistryStatus registry(Stages stages) {
+        DistributionStatus came = stages.distribution().status();
+        return new RegistryStatus(
+                stages.services().files(),
+                stages.registry().running().at(),
+                stages.registry().error().isPresent(),
+                stages.registry().error(),
+                came.method().key(),
+                came.branch(),
+                came.commit(),
+                came.fetchedAt(),
+                came.remoteError(),
+                came.conflicts());
+    }
+
+    /** Converts the states of the rendered files to JSON. */
+    public static List<Output> outputs(List<OutputStatus> outputs) {
+        return outputs.stream()
+                .map(output -> new Output(
+                        output.template().output().toString(),
+                        output.template().input(),
+                        output.state().word(),
+                        output.since(),
+                        output.reason()))
+                .toList();
+    }
+
+    public static Reloaded reloaded(Stages stages) {
+        return new Reloaded(
+                isSettled(stages) ? "ok" : "degraded",
+                registry(stages),
+                outputs(stages.outputs().statuses()));
+    }
+
+    static HaproxyStatus haproxy(Stages stages) {
+        Optional<ActualState> actual = stages.actual();
+        NodeSettings.Haproxy settings = stages.settings().haproxy();
+        return new HaproxyStatus(
+                settings.socket().isPresent(),
+                actual.isPresent(),
+                actual.map(running -> running.worker().pid()),
+                actual.map(running -> running.worker().version()),
+                stages.haproxy().map(stage -> stage.steering().backends()).filter(steered -> !steered.isEmpty()),
+                settings.socket().filter(_ -> settings.followed()),
+                settings.observed() ? Optional.of(true) : Optional.empty());
+    }
+}
