@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.dns.update.TextPropagation;
 import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;

@@ -4,6 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**

@@ -14,6 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderLimits.Occasion;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**

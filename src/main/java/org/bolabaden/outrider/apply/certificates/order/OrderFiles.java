@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.List;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
 import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;

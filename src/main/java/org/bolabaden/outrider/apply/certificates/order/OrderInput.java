@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
@@ -19,7 +21,7 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * @param peers the reports of those peers that also order
  * @param windows the renewal windows, by the certificate's fingerprint
  */
-record OrderInput(
+public record OrderInput(
         List<WantedSet> wanted,
         Map<NameSet, CertificateFacts> held,
         List<CertificateFacts> heldByPeers,
@@ -36,7 +38,7 @@ record OrderInput(
      *
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
      */
-    List<WantedSet> needed(Predicate<NameSet> failing, Instant now) {
+    public List<WantedSet> needed(Predicate<NameSet> failing, Instant now) {
         List<NameSet> wildcards = wanted.stream()
                 .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
                 .map(WantedSet::names)

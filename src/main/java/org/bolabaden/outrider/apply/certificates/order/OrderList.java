@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */

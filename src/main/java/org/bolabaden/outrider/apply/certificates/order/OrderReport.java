@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.files.Sha256;
  * @param stuck the certificates whose last orders failed at this node without counting against a rate limit
  * @param history the whole fleet's history, so that it outlives the node that ordered
  */
-record OrderReport(
+public record OrderReport(
         NodeName node,
         String authority,
         String thumbprint,
@@ -30,7 +30,7 @@ record OrderReport(
         Optional<OrderClaim> claim,
         Map<NameSet, FailedOrder> stuck,
         Map<NameSet, SetHistory> history) {
-    OrderReport {
+    public OrderReport {
         able = Set.copyOf(able);
         stuck = Map.copyOf(stuck);
         history = Map.copyOf(history);

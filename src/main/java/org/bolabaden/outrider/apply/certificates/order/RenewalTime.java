@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
+import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
+import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.support.time.Backoff;
 

@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.certificates.order.acme.SelfTest;
+import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeOrder;
+import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeAnswers;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 
 /**
  * The two waits of a placed order, on a thread of their own: until the answers are visible, and until the authority has decided. They take

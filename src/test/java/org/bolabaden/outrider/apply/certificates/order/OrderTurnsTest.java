@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.NewestValid;
 import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;

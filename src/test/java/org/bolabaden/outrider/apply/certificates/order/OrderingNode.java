@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
+import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.dns.update.TextPropagation;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.Configuration;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

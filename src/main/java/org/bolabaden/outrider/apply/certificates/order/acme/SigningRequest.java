@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import static org.bolabaden.outrider.support.tls.Der.OCTETS;
 import static org.bolabaden.outrider.support.tls.Der.SEQUENCE;

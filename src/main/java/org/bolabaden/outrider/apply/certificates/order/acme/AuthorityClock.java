@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ public final class AuthorityClock implements InstantSource {
     /**
      * Adjusts the clock to the time that the authority has just reported. An empty value resets it to this node's time.
      */
-    void set(Optional<Instant> theirs) {
+    public void set(Optional<Instant> theirs) {
         offset = theirs.filter(time -> differ(own.instant(), time))
                 .map(time -> Duration.between(own.instant(), time))
                 .orElse(Duration.ZERO);

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.util.Optional;
 
@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param promising whether the same challenge may pass the next time, as when only one of a name's addresses is dead
  * @param test what the self-test of HTTP-01 saw, if it failed too
  */
-record FailedChallenge(boolean byDns, boolean promising, Optional<SelfTestResult.Digest> test) {}
+public record FailedChallenge(boolean byDns, boolean promising, Optional<SelfTestResult.Digest> test) {}

@@ -1,9 +1,9 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.util.List;
 
 /** Makes the answers to an order's challenges visible to the authority, and takes them away when it is closed. */
-interface ChallengeAnswers extends AutoCloseable {
+public interface ChallengeAnswers extends AutoCloseable {
     /**
      * One challenge.
      *

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.net.InetAddress;
 import java.time.Duration;
@@ -11,10 +11,10 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /**
  * Tests HTTP-01 for one name, on a thread of its own, by fetching a token from each of its addresses. Nothing has to be published for that:
- * every node's {@link ChallengeListener} answers once that node has heard of the order. So the test also shows when the proxies are ready
+ * every node's {@code ChallengeListener} answers once that node has heard of the order. So the test also shows when the proxies are ready
  * for the authority.
  */
-final class SelfTest {
+public final class SelfTest {
     private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
 
     private final TokenFetcher fetcher;
@@ -31,7 +31,7 @@ final class SelfTest {
      *
      * @param retry whether the authority has refused the name before, so that its dead addresses need not be waited for
      */
-    SelfTest(TokenFetcher fetcher, String name, String thumbprint, boolean retry) {
+    public SelfTest(TokenFetcher fetcher, String name, String thumbprint, boolean retry) {
         this.fetcher = fetcher;
         this.name = name;
         this.thumbprint = thumbprint;
@@ -39,7 +39,7 @@ final class SelfTest {
         this.loaded = Deadline.after(fetcher.loading());
     }
 
-    void start(Runnable ended) {
+    public void start(Runnable ended) {
         // A lookup in DNS would block the carrier of a virtual thread.
         Thread.ofPlatform().name("certificate-test").daemon().start(() -> {
             task.run();
@@ -76,24 +76,24 @@ final class SelfTest {
     }
 
     /** Returns true in the first seconds of a name's first test. */
-    boolean mayPassSoon() {
+    public boolean mayPassSoon() {
         return !retry && !task.isDone() && !loaded.hasPassed();
     }
 
     /** Returns what the test has found wrong so far, with its remedy. */
-    Optional<String> finding() {
+    public Optional<String> finding() {
         return finding;
     }
 
     /** Returns the result, or empty while the test runs. */
-    Optional<SelfTestResult> result() {
+    public Optional<SelfTestResult> result() {
         if (task.state() == Future.State.FAILED) {
             throw new IllegalStateException("the self-test failed", task.exceptionNow());
         }
         return task.state() == Future.State.SUCCESS ? Optional.of(task.resultNow()) : Optional.empty();
     }
 
-    void cancel() {
+    public void cancel() {
         task.cancel(true);
     }
 }

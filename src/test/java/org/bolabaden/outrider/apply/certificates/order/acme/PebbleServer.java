@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.exception.AcmeException;
 
 /** The test authority of Let's Encrypt on loopback, in a release that knows renewal windows. It asks the test's own name server. */
-final class PebbleServer implements AutoCloseable {
+public final class PebbleServer implements AutoCloseable {
     private final Path directory;
     private final Pki pki;
     private final int port = FreePorts.next();
@@ -30,7 +30,7 @@ final class PebbleServer implements AutoCloseable {
     private RunningServer server;
 
     /** @param httpPort at which it asks for challenges of HTTP-01 */
-    PebbleServer(Path parent, int dnsPort, int httpPort) throws IOException {
+    public PebbleServer(Path parent, int dnsPort, int httpPort) throws IOException {
         this.directory = Files.createDirectories(parent.resolve("pebble"));
         this.dnsPort = dnsPort;
         pki = new Pki(directory);
@@ -51,7 +51,7 @@ final class PebbleServer implements AutoCloseable {
         return program.toString();
     }
 
-    PebbleServer start() throws IOException {
+    public PebbleServer start() throws IOException {
         server = new RunningServer(
                 directory,
                 port,
@@ -67,7 +67,7 @@ final class PebbleServer implements AutoCloseable {
     }
 
     /** The line of watcher.yaml for it. */
-    String settings() {
+    public String settings() {
         return "certificates: {email: admin@example.org, directory: '%s', ca_file: %s}"
                 .formatted(url(), pki.authority());
     }
@@ -77,7 +77,7 @@ final class PebbleServer implements AutoCloseable {
     }
 
     /** Deactivates an account, as its owner does after its key has leaked. */
-    void deactivate(KeyPair account) throws OrderException, AcmeException {
+    public void deactivate(KeyPair account) throws OrderException, AcmeException {
         AcmeSession open = new AcmeSession(url(), Optional.of(pki.authority()), Duration.ofMinutes(1));
         new AccountBuilder()
                 .onlyExisting()
@@ -87,15 +87,15 @@ final class PebbleServer implements AutoCloseable {
     }
 
     /** How many lines of its log have that text. */
-    long logged(String text) throws IOException {
+    public long logged(String text) throws IOException {
         return server.log().lines().filter(line -> line.contains(text)).count();
     }
 
-    long issued() throws IOException {
+    public long issued() throws IOException {
         return logged("Issued certificate");
     }
 
-    void suggest(X509Certificate certificate, RenewalWindow window) throws IOException, GeneralSecurityException {
+    public void suggest(X509Certificate certificate, RenewalWindow window) throws IOException, GeneralSecurityException {
         String pem = "-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder().encodeToString(certificate.getEncoded())
                 + "\n-----END CERTIFICATE-----\n";
         String answer =

@@ -1,23 +1,23 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
 
 /**
- * Answers HTTP-01, for which nothing has to be published: every node's {@link ChallengeListener} answers once it has heard of the order.
+ * Answers HTTP-01, for which nothing has to be published: every node's {@code ChallengeListener} answers once it has heard of the order.
  *
  * @param obstacle what in this node's Traefik is known to stop challenges, with its remedy
  * @param takeover how long the nodes need to take the connections of port 80; empty if the challenge gets through without that
  */
-record HttpAnswers(SelfTestResult test, Optional<String> obstacle, Optional<Duration> takeover)
+public record HttpAnswers(SelfTestResult test, Optional<String> obstacle, Optional<Duration> takeover)
         implements ChallengeAnswers {
     /**
      * Decides whether the nodes take port 80. That delays its visitors, so a middleware that may let the authority pass is tried first.
      *
      * @param refused whether the authority has refused the last order of the name
      */
-    static boolean needsPort(ChallengePath.Barrier barrier, SelfTestResult test, boolean refused) {
+    public static boolean needsPort(ChallengePath.Barrier barrier, SelfTestResult test, boolean refused) {
         return switch (barrier) {
             case NONE -> false;
             case POSSIBLE -> refused || test.misses().stream().anyMatch(TokenFetcher.Miss::answered);

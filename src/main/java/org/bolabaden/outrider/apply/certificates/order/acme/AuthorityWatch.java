@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * Asks the ACME authority for its time, and for when each certificate should be renewed. One thread asks, and any
  * thread may read the results.
  */
-final class AuthorityWatch {
+public final class AuthorityWatch {
     // The pauses between requests for renewal information follow RFC 9773, 4.3.2.
     private static final Duration USUAL_PAUSE = Duration.ofHours(6);
     private static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
@@ -33,17 +33,17 @@ final class AuthorityWatch {
     private long askedAt = System.nanoTime();
     private Instant askedWhen = Instant.EPOCH;
 
-    AuthorityWatch(AcmeAuthority authority, AuthorityClock clock) {
+    public AuthorityWatch(AcmeAuthority authority, AuthorityClock clock) {
         this.authority = authority;
         this.clock = clock;
     }
 
     /** Returns the authority's time in whole seconds, the precision that reports use. */
-    Instant now() {
+    public Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    Map<String, RenewalWindow> windows() {
+    public Map<String, RenewalWindow> windows() {
         return Map.copyOf(windows);
     }
 
@@ -51,12 +51,12 @@ final class AuthorityWatch {
      * Returns whether the authority's time should be fetched again: after six hours, or as soon as this node's clock
      * has jumped.
      */
-    boolean isTimeOld() {
+    public boolean isTimeOld() {
         return nextTime.hasPassed()
                 || AuthorityClock.differ(askedWhen.plusNanos(System.nanoTime() - askedAt), clock.instant());
     }
 
-    void askTime() throws OrderException {
+    public void askTime() throws OrderException {
         nextTime = Deadline.after(AFTER_FAILURE);
         try {
             clock.set(authority.time());
@@ -72,7 +72,7 @@ final class AuthorityWatch {
      *
      * @return whether it asked
      */
-    boolean askOneWindow(List<KeyedCertificate> held) {
+    public boolean askOneWindow(List<KeyedCertificate> held) {
         Set<String> present =
                 held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
         windows.keySet().retainAll(present);

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -15,14 +15,14 @@ import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
 /** Creates and encodes the keys of ACME accounts and certificates, which all use the curve P-256. */
-final class OrderKeys {
+public final class OrderKeys {
     private static final String PRIVATE = "PRIVATE KEY";
     private static final String PUBLIC = "PUBLIC KEY";
     private static final int LINE = 64;
 
     private OrderKeys() {}
 
-    static KeyPair fresh() {
+    public static KeyPair fresh() {
         try {
             KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
             keys.initialize(new ECGenParameterSpec("secp256r1"));
@@ -36,17 +36,17 @@ final class OrderKeys {
      * Returns the account's thumbprint, which follows the token in every answer to its challenges (RFC 8555, 8.1). It
      * is not a secret.
      */
-    static String thumbprint(KeyPair account) {
+    public static String thumbprint(KeyPair account) {
         return AcmeUtils.base64UrlEncode(JoseUtils.thumbprint(account.getPublic()));
     }
 
     /** Encodes both halves of a key pair, because the JDK cannot compute the public key from the private one. */
-    static String text(KeyPair key) {
+    public static String text(KeyPair key) {
         return pem(PRIVATE, key.getPrivate().getEncoded())
                 + pem(PUBLIC, key.getPublic().getEncoded());
     }
 
-    static KeyPair read(String text) throws GeneralSecurityException {
+    public static KeyPair read(String text) throws GeneralSecurityException {
         KeyFactory keys = KeyFactory.getInstance("EC");
         return new KeyPair(
                 keys.generatePublic(new X509EncodedKeySpec(block(PUBLIC, text))),

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param lookup public DNS, as this node sees it
  * @param patience how long the nodes may take to hear of an order, and their proxies to follow
  */
-record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Duration patience) {
+public record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Duration patience) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final int LONGEST_ANSWER = 512;
     private static final int TOKEN_BYTES = 24;
@@ -40,7 +40,7 @@ record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Durati
      * @param status the status of its answer; 0 if none came
      * @param redirected whether it redirected the request to HTTPS
      */
-    record Miss(InetAddress address, int status, boolean redirected) {
+    public record Miss(InetAddress address, int status, boolean redirected) {
         boolean answered() {
             return status != 0;
         }
@@ -48,7 +48,7 @@ record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Durati
 
     private record Fetched(HttpCaller.Answer answer, boolean redirected) {}
 
-    static TokenFetcher ofTheMachine(Vertx vertx) {
+    public static TokenFetcher ofTheMachine(Vertx vertx) {
         return new TokenFetcher(
                 new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER),
                 HostResolver.Lookup.ofTheMachine(),
@@ -57,12 +57,12 @@ record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Durati
     }
 
     /** Returns the time in which the proxies have usually loaded new routers. */
-    Duration loading() {
+    public Duration loading() {
         return patience.dividedBy(3);
     }
 
     /** Returns the name's addresses, or none if it has none or the lookup fails. */
-    List<InetAddress> addresses(String name) throws InterruptedException {
+    public List<InetAddress> addresses(String name) throws InterruptedException {
         try {
             return lookup.of(name).stream().distinct().toList();
         } catch (IOException unknown) {

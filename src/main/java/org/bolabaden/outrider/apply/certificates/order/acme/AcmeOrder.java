@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -32,7 +32,7 @@ import org.shredzone.acme4j.exception.AcmeServerException;
  * Takes one order to the certificate in three steps: {@link #place}, {@link #validate} and {@link #finish}. Each step may have a thread of
  * its own, but they must not overlap.
  */
-final class AcmeOrder {
+public final class AcmeOrder {
     private static final Duration LONGEST_STEP = Duration.ofSeconds(90);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
@@ -47,7 +47,7 @@ final class AcmeOrder {
      *
      * @param replaces whether the authority accepted the certificate as the successor of another
      */
-    record Issued(KeyedCertificate certificate, boolean replaces) {}
+    public record Issued(KeyedCertificate certificate, boolean replaces) {}
 
     private AcmeOrder(AcmeSession open, NameSet names, Order order) {
         this.open = open;
@@ -80,7 +80,7 @@ final class AcmeOrder {
     }
 
     /** Asks the authority to validate each challenge, and waits until the order is ready or refused. */
-    void validate() throws OrderException, InterruptedException {
+    public void validate() throws OrderException, InterruptedException {
         try {
             for (Challenge challenge : challenges) {
                 challenge.trigger();
@@ -93,7 +93,7 @@ final class AcmeOrder {
     }
 
     /** Has the certificate issued for a new key. */
-    Issued finish(NodeName node) throws OrderException, InterruptedException {
+    public Issued finish(NodeName node) throws OrderException, InterruptedException {
         try {
             return new Issued(certificate(node), order.getJSON().contains("replaces"));
         } catch (AcmeException | GeneralSecurityException | RuntimeException failed) {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.io.IOException;
 import java.net.URI;
@@ -8,7 +8,7 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.connector.Resource;
@@ -19,9 +19,9 @@ import org.shredzone.acme4j.exception.AcmeException;
  *
  * @param caFile the CAs that signed the authority's own server certificate
  */
-record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair account) {
+public record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair account) {
     /** The time limit of an order. It is shorter than the time that other nodes wait for an ordering node. */
-    static final Duration LONGEST_ORDER = Duration.ofMinutes(7);
+    public static final Duration LONGEST_ORDER = Duration.ofMinutes(7);
 
     private static final Duration LONGEST_QUESTION = Duration.ofSeconds(45);
 
@@ -38,7 +38,7 @@ record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair
      *
      * @param replaces the {@link RenewalId} of the certificate that this one renews, if this account ordered it
      */
-    AcmeOrder order(NameSet names, ChallengeAnswers answers, Optional<String> replaces)
+    public AcmeOrder order(NameSet names, ChallengeAnswers answers, Optional<String> replaces)
             throws OrderException, InterruptedException {
         return AcmeOrder.place(
                 new AcmeSession(directory, caFile, LONGEST_ORDER), email, account, names, replaces, answers);

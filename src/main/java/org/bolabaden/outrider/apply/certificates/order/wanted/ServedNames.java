@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.wanted;
 
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Lists the host names for which this node's proxy needs a certificate. */
-final class ServedNames {
+public final class ServedNames {
     private static final int HTTPS = 443;
 
     private ServedNames() {}
@@ -34,7 +34,7 @@ final class ServedNames {
      *
      * @param traefik the configuration of this node's Traefik, as far as it is known
      */
-    static Set<String> of(Configuration running, NameTable table, TraefikConfig traefik) {
+    public static Set<String> of(Configuration running, NameTable table, TraefikConfig traefik) {
         Registry registry = running.registry();
         Set<String> names = new TreeSet<>();
         for (Service service : registry.services().values()) {

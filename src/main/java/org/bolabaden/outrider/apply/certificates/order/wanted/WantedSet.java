@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.wanted;
 
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -10,18 +10,18 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * @param optional true for a wildcard that nothing asks for, and that only saves a certificate for each name
  * @param unsignable why the authority never signs these names, with the remedy
  */
-record WantedSet(NameSet names, boolean byDns, boolean optional, Optional<String> unsignable) {
+public record WantedSet(NameSet names, boolean byDns, boolean optional, Optional<String> unsignable) {
 
-    WantedSet(NameSet names, boolean byDns) {
+    public WantedSet(NameSet names, boolean byDns) {
         this(names, byDns, false, Optional.empty());
     }
 
     /** Returns false if an order cannot succeed. No authority proves a wildcard by HTTP-01. */
-    boolean canBeProven() {
+    public boolean canBeProven() {
         return unsignable.isEmpty() && (byDns || !hasWildcard(names));
     }
 
-    static boolean hasWildcard(NameSet names) {
+    public static boolean hasWildcard(NameSet names) {
         return names.names().stream().anyMatch(name -> name.startsWith("*."));
     }
 }

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

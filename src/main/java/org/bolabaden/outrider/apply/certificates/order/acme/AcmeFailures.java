@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -8,15 +8,15 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
-import org.bolabaden.outrider.apply.certificates.order.OrderException.Kind;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
 /** Explains a failure of the ACME authority, with the remedy. */
-final class AcmeFailures {
-    static final String TRIED_AGAIN = "the request is tried again later";
+public final class AcmeFailures {
+    public static final String TRIED_AGAIN = "the request is tried again later";
 
     private static final int LONGEST_DETAIL = 300;
     private static final String NO_ACCOUNT = "accountDoesNotExist";
@@ -81,12 +81,12 @@ final class AcmeFailures {
     }
 
     /** Returns true if the authority has closed this node's account, or has forgotten it. */
-    static boolean isAccountClosed(OrderException failure) {
+    public static boolean isAccountClosed(OrderException failure) {
         return failure.problem().equals(NO_ACCOUNT);
     }
 
     /** Returns true if the authority looked for the answer to a challenge, and did not get it. */
-    static boolean isUnanswered(OrderException failure) {
+    public static boolean isUnanswered(OrderException failure) {
         return UNANSWERED.contains(failure.problem());
     }
 

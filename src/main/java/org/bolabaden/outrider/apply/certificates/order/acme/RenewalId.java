@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -9,14 +9,14 @@ import java.util.Optional;
  * The id by which an authority is asked about a certificate's renewal (RFC 9773, 4.1). Like {@link SigningRequest}, it
  * avoids Bouncy Castle.
  */
-final class RenewalId {
+public final class RenewalId {
     private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
     private static final byte KEY_IDENTIFIER = (byte) 0x80;
 
     private RenewalId() {}
 
     /** Returns the certificate's renewal id, or empty if the certificate does not name its issuer's key. */
-    static Optional<String> of(X509Certificate certificate) {
+    public static Optional<String> of(X509Certificate certificate) {
         byte[] extension = certificate.getExtensionValue(AUTHORITY_KEY_IDENTIFIER);
         if (extension == null) {
             return Optional.empty();

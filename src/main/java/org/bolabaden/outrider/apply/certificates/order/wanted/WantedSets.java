@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.wanted;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,9 +16,9 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  *
  * <p>In the zone of {@code dns:}, the domain and its wildcard are one certificate, and each deeper level, such as
  * {@code *.NODE}, is a separate wildcard. Every other name has a certificate of its own, so that one name that fails
- * holds up no other. A name under a wildcard is listed too: {@link OrderInput#needed} takes it only if the wildcard fails.
+ * holds up no other. A name under a wildcard is listed too: {@code OrderInput.needed} takes it only if the wildcard fails.
  */
-final class WantedSets {
+public final class WantedSets {
     // No public authority signs names under these domains (RFC 6761, RFC 6762, RFC 8375, and those that home routers
     // use).
     private static final Pattern PRIVATE =
@@ -31,7 +31,7 @@ final class WantedSets {
      *
      * @param publicOnly whether the authority signs only public names
      */
-    static List<WantedSet> of(Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
+    public static List<WantedSet> of(Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
         List<String> domains = dns.map(DnsSettings::domains).orElse(List.of());
         List<String> names = served.stream().filter(NameSet::isName).toList();
         Stream<WantedSet> wildcards = Stream.concat(

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.apply.certificates.order;
+package org.bolabaden.outrider.apply.certificates.order.acme;
 
 import java.net.InetAddress;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.order.TokenFetcher.Miss;
+import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher.Miss;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -17,15 +17,15 @@ import org.bolabaden.outrider.support.names.HostResolver;
  *
  * @param addresses the name's addresses in DNS, as this node sees it
  */
-record SelfTestResult(String name, List<InetAddress> addresses, List<Miss> misses) {
+public record SelfTestResult(String name, List<InetAddress> addresses, List<Miss> misses) {
     private static final Pattern ADDRESS =
             Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*[0-9a-f]");
     private static final int MOST_NAMED = 3;
 
     /** Hashes of the addresses and of their answers, which tell whether a later test sees the same. */
-    record Digest(int addresses, int answers) {}
+    public record Digest(int addresses, int answers) {}
 
-    boolean passed() {
+    public boolean passed() {
         return !addresses.isEmpty() && misses.isEmpty();
     }
 
@@ -34,13 +34,13 @@ record SelfTestResult(String name, List<InetAddress> addresses, List<Miss> misse
         return misses.size() < addresses.size();
     }
 
-    Digest digest() {
+    public Digest digest() {
         return new Digest(
                 hash(addresses),
                 hashOf(misses.stream().map(miss -> HostResolver.text(miss.address()) + " " + miss.status())));
     }
 
-    static int hash(List<InetAddress> addresses) {
+    public static int hash(List<InetAddress> addresses) {
         return hashOf(addresses.stream().map(HostResolver::text));
     }
 
@@ -49,7 +49,7 @@ record SelfTestResult(String name, List<InetAddress> addresses, List<Miss> misse
     }
 
     /** Returns the digest if the test failed. */
-    Optional<Digest> failure() {
+    public Optional<Digest> failure() {
         return passed() ? Optional.empty() : Optional.of(digest());
     }
 
