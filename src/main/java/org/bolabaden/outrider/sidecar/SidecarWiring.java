@@ -30,7 +30,7 @@ import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.docker.LoginNotes;
+import org.bolabaden.outrider.fleet.docker.faults.LoginNotes;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RestoredNames;

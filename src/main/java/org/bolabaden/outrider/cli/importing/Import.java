@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
-import org.bolabaden.outrider.fleet.docker.ComposeProgram;
-import org.bolabaden.outrider.fleet.docker.ComposeProject;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.compose.ComposeProject;
 
 /**
  * Finds the services for a services.yaml in files or in running containers.

@@ -19,13 +19,13 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param rule in the syntax of Traefik 3 if the label is one of Traefik 1, else as it is written
  * @param label the label's name as it is written
  */
-record AskedRouter(Container container, Protocol protocol, String name, String rule, String label) {
+public record AskedRouter(Container container, Protocol protocol, String name, String rule, String label) {
     private static final Pattern RULE = Pattern.compile("(?i)traefik\\.(http|tcp)\\.routers\\.([^.]+)\\.rule");
     private static final Pattern OLD_RULE = Pattern.compile("traefik\\.(?:[^.]+\\.)?frontend\\.rule");
     private static final Pattern OLD_HOSTS = Pattern.compile("(?:^|;)\\s*+Host:([^;]++)");
 
     /** Returns the routers of a container; none if a label switches Traefik or Outrider off for it. */
-    static Stream<AskedRouter> of(Container container) {
+    public static Stream<AskedRouter> of(Container container) {
         if (Stream.of("traefik.enable", "outrider.enable")
                 .anyMatch(key -> container
                         .label(key)
@@ -65,21 +65,21 @@ record AskedRouter(Container container, Protocol protocol, String name, String r
     }
 
     /** Returns a name for a router or service of that container alone. */
-    static String routerName(Container container) {
+    public static String routerName(Container container) {
         return container.place().replaceAll("[^A-Za-z0-9]+", "-");
     }
 
-    boolean isOfTraefik1() {
+    public boolean isOfTraefik1() {
         return OLD_RULE.matcher(label).matches();
     }
 
     /** Returns true if that router of Traefik's has this one's rule. Traefik gives an empty rule its default. */
-    boolean hasRuleOf(Router router) {
+    public boolean hasRuleOf(Router router) {
         return rule.isBlank() || router.ruleText().strip().equals(rule.strip());
     }
 
     /** Returns the hosts of the rule, or the container's name if the rule has none. */
-    List<String> hosts() {
+    public List<String> hosts() {
         List<String> hosts = Rule.readOrGuess(rule).hosts().stream()
                 .filter(HostName::isValid)
                 .toList();
@@ -87,7 +87,7 @@ record AskedRouter(Container container, Protocol protocol, String name, String r
     }
 
     /** Returns the start of the names of this router's labels. */
-    String prefix() {
+    public String prefix() {
         return "traefik." + protocol.key() + ".routers." + name + ".";
     }
 }

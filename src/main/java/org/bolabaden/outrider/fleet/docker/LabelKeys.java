@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.DynamicShapes;
 import org.bolabaden.outrider.fleet.traefik.model.Shape;
 
 /** Compares the names of labels with the keys that Traefik knows, and finds the key that a misspelt name is nearest to. Pure. */
-final class LabelKeys {
+public final class LabelKeys {
     // No label of Traefik has this many dot-separated keys.
     private static final int MOST_KEYS = 12;
     private static final Pattern DECODED = Pattern.compile("(?is)traefik\\.(?:http|tcp|udp|tls).*");
@@ -30,7 +30,7 @@ final class LabelKeys {
     private LabelKeys() {}
 
     /** Returns true if Traefik reads the label as a part of a router, service or middleware. It drops a container if it cannot. */
-    static boolean isDecoded(String label) {
+    public static boolean isDecoded(String label) {
         return DECODED.matcher(label).matches();
     }
 
@@ -38,7 +38,7 @@ final class LabelKeys {
      * Returns the label itself if Traefik knows it, or else the known label that differs by misspelt keys and one missing key. Empty
      * if there is none.
      */
-    static Optional<String> known(String label) {
+    public static Optional<String> known(String label) {
         List<String> keys = List.of(label.split("\\.", MOST_KEYS));
         return below(new Shape.Mapping(Map.of("traefik", DynamicShapes.FILE), false), keys, true)
                 .map(found -> String.join(".", found));

@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  *
  * <p>Any other label with that prefix may be meant to keep clients out, so no other node serves its container either.
  */
-final class OutriderLabels {
+public final class OutriderLabels {
     private static final String TCP = "outrider.tcp";
     private static final String HTTP = "outrider.http";
     private static final String COPIES = "outrider.copies";
@@ -57,7 +57,7 @@ final class OutriderLabels {
 
     private OutriderLabels() {}
 
-    static NodeContainers read(List<Container> containers) {
+    public static NodeContainers read(List<Container> containers) {
         OutriderLabels labels = new OutriderLabels();
         for (Container container : containers) {
             boolean shared =

@@ -25,11 +25,11 @@ public final class PortsLine {
                 .orElse(line("PRIVATE_ADDRESS:" + published, inside));
     }
 
-    static int hostPortFor(int inside) {
+    public static int hostPortFor(int inside) {
         return inside + DISTANCE < FIRST_EPHEMERAL ? inside + DISTANCE : DISTANCE + inside % DISTANCE;
     }
 
-    static String line(String published, int inside) {
+    public static String line(String published, int inside) {
         return "ports: [\"" + published + ":" + inside + "\"]";
     }
 }

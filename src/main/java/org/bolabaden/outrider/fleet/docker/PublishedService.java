@@ -64,12 +64,12 @@ public record PublishedService(
         return text.replaceAll("[^A-Za-z0-9._-]", "-");
     }
 
-    static boolean isName(String text) {
+    public static boolean isName(String text) {
         return text.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
     }
 
     /** Returns true if a registry accepts the offer's name and ports. */
-    static boolean canBe(PublishedService offer) {
+    public static boolean canBe(PublishedService offer) {
         boolean named = offer.section() == Section.HTTP
                 ? isHost(offer.name()) && offer.port() == 0
                 : isName(offer.name()) && isPort(offer.port());
@@ -94,7 +94,7 @@ public record PublishedService(
     }
 
     /** Returns true if both containers have the same name in the same project, whatever their ports. */
-    boolean isSameContainerAs(PublishedService other) {
+    public boolean isSameContainerAs(PublishedService other) {
         return section == other.section
                 && name.equalsIgnoreCase(other.name)
                 && (project.isEmpty() || other.project.isEmpty() || project.equals(other.project));

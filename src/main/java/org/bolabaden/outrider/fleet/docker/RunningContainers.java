@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 
 /** Parses Docker's list of containers. A missing or malformed field affects only its container. Pure. */
-final class RunningContainers {
+public final class RunningContainers {
     private static final String SERVICE = "com.docker.compose.service";
 
     private RunningContainers() {}
@@ -21,7 +21,7 @@ final class RunningContainers {
      *
      * @throws IOException when the JSON is no list
      */
-    static List<Container> read(JsonNode list) throws IOException {
+    public static List<Container> read(JsonNode list) throws IOException {
         if (!list.isArray()) {
             throw new IOException("Docker answers no list of containers");
         }

@@ -56,7 +56,7 @@ public record TraefikLaunch(Map<String, String> flags, Map<String, String> mount
     }
 
     /** Splits a command that is written as one text. */
-    static List<String> words(String command) {
+    public static List<String> words(String command) {
         return Stream.of(command.replaceAll("[\"']", "").strip().split("\\s+")).toList();
     }
 

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
 import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
 import org.bolabaden.outrider.fleet.docker.CopyContainer;
-import org.bolabaden.outrider.fleet.docker.PublishedServicesJson;
+import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.routing.AgeReportJson;

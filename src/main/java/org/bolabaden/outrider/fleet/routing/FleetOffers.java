@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.docker.RenamedNodes;
+import org.bolabaden.outrider.fleet.docker.services.HeardContainers;
+import org.bolabaden.outrider.fleet.docker.services.RenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 
 /**

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
-import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
 import org.bolabaden.outrider.support.process.SocketOwners;
 import org.bolabaden.outrider.support.time.Deadline;
 

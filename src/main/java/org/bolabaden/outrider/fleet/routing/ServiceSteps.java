@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.docker.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.endtoend.rig.LoopbackNetwork;
-import org.bolabaden.outrider.fleet.docker.ComposeProgram;
+import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
 
 /**
  * The files of a user who runs Traefik. They are read here without the import's code.

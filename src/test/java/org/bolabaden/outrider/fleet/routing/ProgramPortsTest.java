@@ -12,8 +12,8 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.docker.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.Test;
 

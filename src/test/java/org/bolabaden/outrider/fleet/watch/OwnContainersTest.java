@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
-import org.bolabaden.outrider.fleet.docker.ContainerServices;
+import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.fleet.docker.faults;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.AskedRouter;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+
+/**
+ * Finds the routers that the labels of running containers ask for, and that Traefik's API does not list at all. A container whose health
+ * check has no verdict yet is left out. Pure.
+ */
+public final class DroppedRouters {
+    private final NodeName self;
+    private final List<AskedRouter> asked;
+    private final TraefikConfig traefik;
+
+    public DroppedRouters(NodeName self, List<Container> running, TraefikConfig traefik) {
+        this.self = self;
+        this.asked = running.stream().flatMap(AskedRouter::of).toList();
+        this.traefik = traefik;
+    }
+
+    /** Returns one fault for each host of each such router. */
+    public List<NameFault> all() {
+        Map<Boolean, List<AskedRouter>> byPresence = byPresence();
+        List<AskedRouter> dropped = byPresence.getOrDefault(false, List.of());
+        if (dropped.isEmpty()) {
+            return List.of();
+        }
+        boolean needsEnable = byPresence.getOrDefault(true, List.of()).stream()
+                .allMatch(one -> one.container().label("traefik.enable").isPresent());
+        Set<String> served = routers()
+                .filter(Router::enabled)
+                .flatMap(router -> router.rule().map(Rule::hosts).orElse(Set.of()).stream())
+                .collect(Collectors.toSet());
+        return dropped.stream()
+                .filter(one -> one.container().health() != Container.Health.STARTING)
+                .flatMap(one -> faults(one, needsEnable, served))
+                .distinct()
+                .toList();
+    }
+
+    private Map<Boolean, List<AskedRouter>> byPresence() {
+        Map<String, List<Router>> byName =
+                routers().collect(Collectors.groupingBy(router -> key(router.protocol(), router.shortName())));
+        return asked.stream()
+                .collect(Collectors.groupingBy(one ->
+                        byName.getOrDefault(key(one.protocol(), one.name()), List.of()).stream()
+                                .anyMatch(one::hasRuleOf)));
+    }
+
+    private static String key(Protocol protocol, String router) {
+        return protocol.key() + " " + router.replaceFirst("@[^@]*$", "").toLowerCase(Locale.ROOT);
+    }
+
+    private Stream<Router> routers() {
+        return Stream.of(traefik.http(), traefik.tcp())
+                .flatMap(routing -> routing.routers().values().stream())
+                .filter(router -> !router.isOwn());
+    }
+
+    /** If another router serves the host, a label of Traefik 1 or one without a fault was probably left there on purpose. */
+    private Stream<NameFault> faults(AskedRouter one, boolean needsEnable, Set<String> served) {
+        List<AskedRouter> namesakes = asked.stream()
+                .filter(other -> other.prefix().equals(one.prefix()))
+                .toList();
+        Optional<DropReason> reason = DropReason.of(one, namesakes, needsEnable);
+        boolean certain = reason.isPresent() && !one.isOfTraefik1();
+        DropReason told = reason.orElseGet(() -> withoutReason(one));
+        return one.hosts().stream()
+                .filter(host -> certain || !served.contains(host))
+                .map(host -> new NameFault(
+                        host,
+                        new StepFault(
+                                VisitorStep.OWNER_ROUTER,
+                                told.kind(),
+                                "a container that Traefik leaves out",
+                                "Traefik on " + self + " makes no router, because " + told.why(),
+                                told.next(),
+                                !served.contains(host))));
+    }
+
+    private DropReason withoutReason(AskedRouter one) {
+        if (routers().noneMatch(router -> router.provider().equals(LabelAdapter.PROVIDER))) {
+            return new DropReason(
+                    "no_provider",
+                    "it takes the labels of no container",
+                    "Read Traefik's log. Its Docker provider must be on, reach Docker's socket, and be new enough for Docker's API.");
+        }
+        return new DropReason(
+                "dropped",
+                "of a label's value, of the networks of " + one.container().place() + ", or of its constraints",
+                "Search Traefik's log for " + one.container().name()
+                        + ". If another proxy serves the container, set the label outrider.enable=false.");
+    }
+}

@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+
+/**
+ * The containers that the other nodes report, divided into those that this release understands and those that it does
+ * not. Pure.
+ */
+public record HeardContainers(Map<NodeName, List<PublishedService>> said) {
+    public Map<NodeName, List<PublishedService>> understood() {
+        Map<NodeName, List<PublishedService>> understood = new TreeMap<>(said);
+        understood.replaceAll((node, services) -> services.stream()
+                .filter(service -> service.unknownKeys().isEmpty())
+                .toList());
+        return understood;
+    }
+
+    public List<NotReached> refused() {
+        return said.entrySet().stream()
+                .flatMap(node -> node.getValue().stream()
+                        .filter(service -> !service.unknownKeys().isEmpty())
+                        .map(service -> new NotReached(
+                                service.name(),
+                                String.join(", ", service.unknownKeys()),
+                                node.getKey()
+                                        + " offers it with a key that this release does not know; upgrade this node")))
+                .toList();
+    }
+}

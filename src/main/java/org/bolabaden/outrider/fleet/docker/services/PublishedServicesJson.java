@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.support.files.JsonKeys;
+
+/**
+ * Writes and reads the containers' services as JSON, a part of a node's report. An invalid service is left out, and the
+ * others hold.
+ */
+public final class PublishedServicesJson {
+    private static final int MOST = 10_000;
+    private static final Set<String> KEYS =
+            Set.of("section", "name", "port", "published", "since", "project", "gone", "copies");
+
+    private PublishedServicesJson() {}
+
+    /** Writes the services into a JSON array. Equal services give equal text. */
+    public static void write(List<PublishedService> services, ArrayNode into) {
+        services.forEach(service -> {
+            var one = into.addObject()
+                    .put("section", service.section().key())
+                    .put("name", service.name())
+                    .put("port", service.port())
+                    .put("published", service.published())
+                    .put("since", service.since().toString());
+            service.project().ifPresent(project -> one.put("project", project));
+            service.gone().ifPresent(gone -> one.put("gone", gone.toString()));
+            // A release that does not know this key leaves the container out, and so pools no copies that must take
+            // turns.
+            if (service.copies().isSaid()) {
+                one.put("copies", service.copies().word());
+            }
+        });
+    }
+
+    /** Reads the valid services of a JSON array. */
+    public static List<PublishedService> read(JsonNode list) {
+        List<PublishedService> services = new ArrayList<>();
+        for (JsonNode one : list) {
+            if (services.size() < MOST) {
+                service(one).ifPresent(services::add);
+            }
+        }
+        return services;
+    }
+
+    private static Optional<PublishedService> service(JsonNode one) {
+        try {
+            return Optional.of(new PublishedService(
+                            one.path("section").asText().equals(Section.HTTP.key()) ? Section.HTTP : Section.TCP,
+                            one.path("name").asText(),
+                            one.path("port").asInt(),
+                            one.path("published").asInt(),
+                            one.has("gone")
+                                    ? Optional.of(Instant.parse(one.path("gone").asText()))
+                                    : Optional.empty(),
+                            Optional.ofNullable(one.path("project").textValue()),
+                            one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
+                            Copies.reported(one.path("copies").asText()),
+                            JsonKeys.beyond(one, KEYS)))
+                    .filter(PublishedService::canBe);
+        } catch (DateTimeException nonsense) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+
+/** Takes the steps of the routing decision that concern Outrider's own labels. */
+final class Contests {
+
+    private Contests() {}
+
+    static ContainerContest of(Registry files, Map<NodeName, List<PublishedService>> offers, NodeStates nodes) {
+        return ContainerContest.of(
+                files,
+                offers,
+                Offers.owners(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
+                Holdings.NONE);
+    }
+
+    /** Returns the host names, and routers with their provider, that the labels keep to their node. */
+    static Set<String> withheld(NodeContainers own) {
+        return own.routers().keySet().stream()
+                .filter(name -> own.routers().get(name) == Copies.THIS_NODE_ONLY)
+                .collect(Collectors.toSet());
+    }
+
+    static Registry served(ContainerServices services, Map<NodeName, List<PublishedService>> offers) {
+        return services.with(of(services.registry(), offers, NodeStates.ALL_ALIVE));
+    }
+}

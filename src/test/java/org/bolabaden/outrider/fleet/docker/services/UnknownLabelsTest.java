@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.OutriderLabels;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A label or a key that Outrider does not know may keep clients out. Its container stays at its own node, and it is named. */
+class UnknownLabelsTest {
+    private static NodeContainers shop(String label, String value) {
+        Map<String, String> labels = Map.of(
+                "outrider.tcp",
+                "6379:80",
+                "outrider.http",
+                "shop.example.org",
+                "traefik.http.routers.admin.rule",
+                "Host(`admin.example.org`)",
+                label,
+                value);
+        return OutriderLabels.read(List.of(new Container(
+                "shop",
+                "shop",
+                "app",
+                labels,
+                List.of(new Container.Port(80, 9001, "10.8.0.1", false)),
+                false,
+                Optional.empty())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "outrider.allow, 10.8.0.0/24",
+        "outrider.enabled, false",
+        "Outrider.http.password, mellow-otter",
+        "outrider.enable, off"
+    })
+    void aPlantedLabelKeepsItsContainerAtHome(String label, String value) {
+        NodeContainers read = shop(label, value);
+
+        assertThat(read.offers()).isEmpty();
+        assertThat(Contests.withheld(read)).containsExactly("admin.example.org");
+        assertThat(read.home())
+                .singleElement()
+                .satisfies(one -> assertThat(one.label()).isEqualTo(label));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outrrider.tcp, outrider.tcp", "Outirder.http, outrider.http"})
+    void aMisspeltPrefixIsNamedAndTheOtherLabelsStillCount(String label, String meant) {
+        NodeContainers read = shop(label, "80");
+
+        assertThat(read.offers()).isNotEmpty();
+        assertThat(read.home()).singleElement().asString().contains(label, "expected " + meant);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outrider.enable, True", "monitor.tcp, 80", "com.example.outrider.note, x"})
+    void otherLabelsChangeNothing(String label, String value) {
+        assertThat(shop(label, value).offers()).hasSize(2);
+    }
+
+    @Test
+    void aContainerThatAnotherNodeOffersWithAPlantedKeyIsNotServed() {
+        ArrayNode told = JsonNodeFactory.instance.arrayNode();
+        PublishedServicesJson.write(shop("outrider.enable", "true").offers(), told);
+        ((ObjectNode) told.get(0)).put("planted", "staff");
+        NodeName other = new NodeName("node2");
+
+        HeardContainers heard = new HeardContainers(Map.of(other, PublishedServicesJson.read(told)));
+
+        assertThat(heard.understood().get(other))
+                .extracting(PublishedService::name)
+                .containsExactly("shop.example.org");
+        assertThat(heard.refused()).singleElement().asString().contains("shop", "planted", "upgrade this node");
+    }
+}
