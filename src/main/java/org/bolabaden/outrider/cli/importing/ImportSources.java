@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.haproxy.HaproxyFile;
+import org.bolabaden.outrider.cli.importing.traefik.TraefikSource;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -26,7 +29,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param dynamics Traefik's dynamic files
  * @param others files of neither proxy
  */
-record ImportSources(
+public record ImportSources(
         List<Finding> found, List<KeyTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
     private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
     private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
@@ -39,7 +42,7 @@ record ImportSources(
      *
      * @throws ConfigurationException when a file of Traefik's cannot be read
      */
-    static ImportSources read(List<SourceFile> files) throws ConfigurationException {
+    public static ImportSources read(List<SourceFile> files) throws ConfigurationException {
         ImportSources read =
                 new ImportSources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Mistakes mistakes = new Mistakes();

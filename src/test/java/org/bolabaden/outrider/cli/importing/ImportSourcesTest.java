@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -20,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files with each kind of need that sites have, and the services.yaml that is made of them. */
-class ImportSourcesTest {
+public class ImportSourcesTest {
     private static final Path FILES = Path.of("src/test/resources/corpus/import");
 
-    static String imported(Path name, byte[] bytes) throws ConfigurationException {
+    public static String imported(Path name, byte[] bytes) throws ConfigurationException {
         return ServicesText.of(
                 new Import("node1", RunningRouters.NONE)
                         .ofFiles(List.of(SourceFile.of(name, bytes)), Map.of(), ComposeProgram.NONE),

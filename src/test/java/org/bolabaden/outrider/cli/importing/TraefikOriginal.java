@@ -15,6 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -26,8 +28,8 @@ import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
  *
  * @param files compose.yaml, and perhaps traefik.yml and dynamic.yml
  */
-record TraefikOriginal(String name, Map<String, String> files) {
-    static final YAMLMapper YAML = new YAMLMapper();
+public record TraefikOriginal(String name, Map<String, String> files) {
+    public static final YAMLMapper YAML = new YAMLMapper();
 
     /** With the port of the application NAME for each PORT_NAME. */
     TraefikOriginal on(LoopbackNetwork network, int loginServer) {
@@ -41,7 +43,7 @@ record TraefikOriginal(String name, Map<String, String> files) {
         return new TraefikOriginal(name, filled);
     }
 
-    String imported() throws ConfigurationException {
+    public String imported() throws ConfigurationException {
         List<SourceFile> sources = new ArrayList<>();
         files.forEach((file, text) ->
                 sources.add(SourceFile.of(Path.of("/original", file), text.getBytes(StandardCharsets.UTF_8))));

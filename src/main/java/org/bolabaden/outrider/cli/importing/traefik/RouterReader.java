@@ -1,0 +1,190 @@
+package org.bolabaden.outrider.cli.importing.traefik;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.Passage;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+
+/** Makes a service of one router, with all that a request passes from the entry point to the server. Pure. */
+final class RouterReader {
+    static final String NO_RULE =
+            "its labels have no rule, so that Traefik's defaultRule names it" + ContainerLabels.DISCOVERY;
+
+    // Other classes handle these keys: Route the rule and priority, TraefikEntrance the entry points, and ChainResolver
+    // the rest.
+    private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
+
+    private final TraefikSetUp setUp;
+    private final Router router;
+    private final boolean tcp;
+    private final List<TraefikEntrance> entrances;
+    private final ServiceDraft draft;
+    private final UnreadKeys keys;
+
+    private RouterReader(TraefikSetUp setUp, Router router, String from, RuleHosts reach) {
+        this.setUp = setUp;
+        this.router = router;
+        this.tcp = router.protocol() == Protocol.TCP;
+        this.entrances = TraefikEntrance.of(router, setUp.settings);
+        String name = router.shortName().replaceFirst("@[^@]*$", "");
+        this.draft = new ServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, reach);
+        this.keys = UnreadKeys.ofElement(router.definition());
+    }
+
+    static Route read(TraefikSetUp setUp, TraefikSource source, Router router) {
+        RouterRule rule = RouterRule.of(router);
+        RouterReader reader = new RouterReader(setUp, router, source.origin().apply(router.shortName()), rule.reach());
+        Optional<String> leftOut = reader.convert();
+        Stream.concat(source.closedBy().stream(), setUp.settings.closedBy().stream())
+                .forEach(reader.draft::close);
+        return new Route(
+                router,
+                rule.taken(),
+                reader.entrances,
+                reader.draft,
+                source.absent()
+                        .or(reader::idle)
+                        .or(() -> reader.redirect())
+                        .or(rule::fault)
+                        .or(() -> leftOut));
+    }
+
+    private Optional<String> idle() {
+        if (!router.parentRefs().isEmpty()) {
+            return Optional.of("it gets requests through its parent routers, which services.yaml does not have");
+        }
+        if (!router.enabled()) {
+            return Optional.of("Traefik has disabled it");
+        }
+        return entrances.isEmpty() ? Optional.of("its entry point redirects all its requests") : Optional.empty();
+    }
+
+    private Optional<String> redirect() {
+        return !entrances.getFirst().tls()
+                        && passages().getFirst().middlewares().stream().anyMatch(MiddlewareKeys::sendsToHttps)
+                ? Optional.of("it sends plain HTTP to HTTPS, which is done for each service")
+                : Optional.empty();
+    }
+
+    private List<Passage> passages() {
+        return setUp.chains.passages(
+                router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
+    }
+
+    /** Converts the Traefik router into a service. Returns why the service has no backend; empty if it has one. */
+    private Optional<String> convert() {
+        keys.harmless(ELSEWHERE + " observability tls.domains");
+        keys.dropped("respondingTimeouts").forEach(draft::lacks);
+        List<Passage> passages = passages();
+        List<Middleware> middlewares = passages.getFirst().middlewares();
+        new MiddlewareKeys(setUp, draft).say(middlewares);
+        if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
+            draft.close("the middlewares that only some of its services have");
+        }
+        Stream.<Element>concat(Stream.of(router), passages.stream().flatMap(RouterReader::elements))
+                .distinct()
+                .forEach(this::doubt);
+        Optional<EntryPoint> entryPoint = entrances.stream()
+                .findFirst()
+                .map(first -> setUp.settings.entryPoints().get(first.entryPoint()));
+        entryPoint.ifPresent(known -> EntryPointKeys.say(known, draft));
+        entrances.stream().findFirst().ifPresent(this::entrance);
+        tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
+        keys.rest().forEach(key -> draft.close("the key " + key + " of its router"));
+        Optional<String> leftOut = new BalancerKeys(setUp, draft).say(router);
+        if (leftOut.isPresent() && draft.backends.isEmpty() && !BalancerKeys.hasServers(passages)) {
+            draft.close("what answers in place of a server");
+        }
+        if (middlewares.stream().anyMatch(MiddlewareKeys::sendsToHttps)
+                && entrances.stream().noneMatch(TraefikEntrance::tls)) {
+            draft.close("its redirect to HTTPS");
+        }
+        return leftOut;
+    }
+
+    private static Stream<Element> elements(Passage passage) {
+        return Stream.concat(passage.middlewares().stream(), passage.services().stream());
+    }
+
+    private void doubt(Element element) {
+        if (setUp.isContested(router.protocol(), element)) {
+            draft.close(element.name() + ", which is defined twice in different ways");
+        }
+        if (element instanceof Router) {
+            return;
+        }
+        setUp.closedBy(router.protocol(), element).forEach(draft::close);
+    }
+
+    private void entrance(TraefikEntrance first) {
+        first.limit().ifPresent(limit -> draft.close("it listens at " + limits() + " alone"));
+        if (tcp) {
+            draft.notes.add("set port to that of the entry point " + String.join(", ", router.entryPoints())
+                    + ", which Traefik has to give up");
+            return;
+        }
+        if (first.limit().isEmpty() && !first.tls() && setUp.hasHttps()) {
+            // Serving this plain HTTP router by HTTPS could expose it: port 80 may have been for the home network,
+            // while port 443 is public or needs a login.
+            draft.close("Traefik served it by plain HTTP alone, and Outrider would serve it by HTTPS");
+        }
+        if (first.limit().isEmpty()) {
+            entrances.stream()
+                    .filter(other -> !other.isTlsAtPort80())
+                    .flatMap(other -> other.limit().stream())
+                    .forEach(name -> draft.lacks("the entry point " + name));
+        }
+        boolean certain =
+                !router.entryPoints().isEmpty() || !setUp.settings.entryPoints().isEmpty();
+        if (certain
+                && entrances.stream().anyMatch(one -> !one.tls() && one.limit().isEmpty())) {
+            draft.notes.add("it took plain HTTP, which is now sent to HTTPS unless you add https: {required: false}");
+        }
+    }
+
+    private String limits() {
+        return entrances.stream().flatMap(one -> one.limit().stream()).collect(Collectors.joining(", "));
+    }
+
+    /** A router without TLS settings of its own gets those of the entry point. */
+    private void tls(Optional<EntryPoint> defaults) {
+        KeyTree inherited =
+                defaults.map(known -> known.definition().at("http", "tls")).orElse(KeyTree.MISSING);
+        String resolver = keys.take("tls.certResolver").text()
+                + inherited.at("certResolver").text();
+        String options =
+                keys.take("tls.options").text() + inherited.at("options").text();
+        boolean passed = tcp && keys.take("tls.passthrough").exists();
+        if (passed || entrances.isEmpty() || !entrances.getFirst().tls()) {
+            return;
+        }
+        if (tcp) {
+            draft.keys.put("certificate", "secrets/" + draft.name + ".pem");
+            draft.notes.add("put its certificate and key into that file");
+        } else if (!resolver.isEmpty()) {
+            draft.mapping("https").put("resolver", resolver);
+        }
+        if (options.matches("|default(@file)?")) {
+            Optional.ofNullable(setUp.config.tlsOptions().get(TlsOptions.DEFAULT))
+                    .filter(own ->
+                            own.asksForClientCertificate() || !own.unknownKeys().isEmpty())
+                    .ifPresent(own -> draft.close("the default TLS options, which may ask for a client certificate"));
+        } else if (tcp || draft.reach.hosts().stream().anyMatch(host -> host.contains("*"))) {
+            draft.close("its TLS options " + options);
+        } else {
+            draft.mapping("https").put("options", router.qualify(options));
+            draft.notes.add(
+                    "keep the TLS options " + options + " in a file of Traefik's; HAProxy answers 503 for them");
+        }
+    }
+}

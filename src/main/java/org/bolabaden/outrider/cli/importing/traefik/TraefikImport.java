@@ -1,0 +1,150 @@
+package org.bolabaden.outrider.cli.importing.traefik;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
+import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.config.registry.load.RegistryText;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+
+/** Finds the services of one Traefik in its files, its containers and its API together. */
+public final class TraefikImport {
+    private TraefikImport() {}
+
+    /**
+     * Returns a finding for each router and each container.
+     *
+     * @param unread the parts of the files that were not read and may hold further routers
+     */
+    public static List<Finding> read(
+            List<KeyTree> statics,
+            List<TraefikSource> dynamics,
+            List<Container> containers,
+            List<String> unread,
+            RunningRouters running,
+            String node) {
+        StaticSettings settings = StaticSettings.read(statics, containers, running);
+        List<TraefikSource> written = Stream.concat(
+                        containers.stream().map(one -> ContainerLabels.read(one, node, settings, running)),
+                        dynamics.stream())
+                .toList();
+        Set<String> names = written.stream()
+                .flatMap(TraefikImport::routers)
+                .map(Router::name)
+                .collect(Collectors.toSet());
+        TraefikSource api = running.source(names);
+        TraefikSetUp setUp = new TraefikSetUp(settings, written, api);
+        List<Route> routes = placed(Stream.concat(written.stream(), Stream.of(api))
+                .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
+                .toList());
+        RouteOrder.compare(routes);
+        List<Finding> found = new ArrayList<>();
+        for (Route route : routes) {
+            unread.forEach(route.draft()::close);
+            found.add(route.isImported() ? route.draft() : leftOut(route));
+        }
+        written.forEach(source -> found.addAll(
+                source.others().stream().map(one -> closed(one, unread)).toList()));
+        unread.forEach(what -> found.add(new LeftOut("not read", what)));
+        if (routes.stream().anyMatch(Route::isImported)) {
+            found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningRouters.NONE)));
+        }
+        return found.stream().distinct().toList();
+    }
+
+    private static Stream<Router> routers(TraefikSource source) {
+        return Stream.of(source.config().http(), source.config().tcp())
+                .flatMap(routing -> routing.routers().values().stream());
+    }
+
+    /**
+     * Excludes from the import each router whose service would be invalid in services.yaml. Of several routers for one
+     * host and path only one is imported: preferably at a public entry point, then with TLS, then of highest priority.
+     */
+    private static List<Route> placed(List<Route> routes) {
+        Map<String, Route> owners = new HashMap<>();
+        List<Route> placed = new ArrayList<>();
+        for (Route route : routes.stream()
+                .sorted(Comparator.comparing((Route one) -> one.entrances().stream()
+                                .noneMatch(at -> at.limit().isEmpty()))
+                        .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(TraefikEntrance::tls))
+                        .thenComparing(Comparator.comparingLong(Route::priority).reversed()))
+                .toList()) {
+            Optional<String> reason = !route.isImported()
+                    ? Optional.empty()
+                    : mistake(route.draft())
+                            .or(() -> places(route)
+                                    .flatMap(place -> Optional.ofNullable(owners.get(place)).stream())
+                                    .findFirst()
+                                    .map(first -> first.name() + " takes the same requests"
+                                            + (first.sharesServers(route)
+                                                            && first.draft()
+                                                                    .keys
+                                                                    .equals(route.draft().keys)
+                                                    ? ""
+                                                    : ", with other settings")));
+            placed.add(reason.map(route::leave).orElse(route));
+            if (placed.getLast().isImported()) {
+                places(route).forEach(place -> owners.put(place, route));
+            }
+        }
+        return placed;
+    }
+
+    private static Stream<String> places(Route route) {
+        RuleHosts reach = route.draft().reach;
+        return route.isTcp()
+                ? Stream.of("tcp " + route.router().shortName() + route.router().ruleText())
+                : reach.hosts().stream()
+                        .flatMap(host -> reach.paths().isEmpty()
+                                ? Stream.of(host)
+                                : reach.paths().stream().map(host::concat));
+    }
+
+    /**
+     * Returns the mistake in a draft's hosts, paths or backends. A mistake in another key only drops that key and makes
+     * the service refuse all clients, when the text is written.
+     */
+    private static Optional<String> mistake(ServiceDraft draft) {
+        ObjectNode keys = draft.under("a").retain("hosts", "sni", "paths", "backends");
+        if (draft.isTcp()) {
+            keys.put("port", 1);
+        }
+        return RegistryText.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
+    }
+
+    private static Finding leftOut(Route route) {
+        List<String> middlewares = route.router().middlewares().stream()
+                .map(name -> name.replaceFirst("@(file|docker)$", ""))
+                .toList();
+        String router = route.router().shortName().replaceFirst("@[^@]*$", "");
+        boolean named = route.name().equals(route.draft().from());
+        String with = middlewares.isEmpty() ? "" : "with " + String.join(", ", middlewares);
+        String which = named ? with : ("router " + router + " " + with).strip();
+        return new LeftOut(
+                route.draft().from(), route.leftOut().orElseThrow() + (which.isEmpty() ? "" : " (" + which + ")"));
+    }
+
+    private static Finding closed(Finding finding, List<String> unread) {
+        return finding instanceof Finding.ByPort one
+                ? new Finding.ByPort(
+                        one.from(),
+                        one.name(),
+                        one.published(),
+                        one.backend(),
+                        Stream.concat(one.closedBy().stream(), unread.stream()).toList())
+                : finding;
+    }
+}

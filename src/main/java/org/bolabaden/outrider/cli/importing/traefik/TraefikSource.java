@@ -1,0 +1,83 @@
+package org.bolabaden.outrider.cli.importing.traefik;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
+import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * The configuration that one file, one container or the API gives to Traefik.
+ *
+ * @param origin gives for a router's name the place where the user finds it
+ * @param tree the raw keys, needed for {@code serversTransports}, which {@code config} lacks
+ * @param closedBy the reasons why every service imported from this source must refuse all clients
+ * @param unreachable why other nodes cannot reach a service's server, by the service's full name
+ * @param absent why its routers are not imported, although they may take requests
+ * @param others the import's results for this source that do not come from routers
+ */
+public record TraefikSource(
+        UnaryOperator<String> origin,
+        TraefikConfig config,
+        KeyTree tree,
+        List<String> closedBy,
+        Map<String, String> unreachable,
+        Optional<String> absent,
+        List<Finding> others) {
+    private static final String SECTIONS = "http.routers http.services http.middlewares http.serversTransports"
+            + " tcp.routers tcp.services tcp.middlewares tcp.serversTransports";
+
+    /** Reads the source of one dynamic file. */
+    public static TraefikSource ofFile(String file, KeyTree tree) {
+        UnreadKeys keys = new UnreadKeys(tree);
+        List<Finding> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
+                .<Finding>map(section -> new LeftOut(section + " (" + file + ")", "keep it in a file of Traefik's"))
+                .toList();
+        TraefikConfig config = FileAdapter.of(tree, FileAdapter.PROVIDER);
+        List<String> unknown = unknownKeys(keys, config).stream()
+                .map(key -> "the unknown key " + key + " in " + file)
+                .toList();
+        return new TraefikSource(
+                router -> router.replaceFirst("@file$", "") + " (" + file + ")",
+                config,
+                tree,
+                unknown,
+                Map.of(),
+                Optional.empty(),
+                others);
+    }
+
+    /**
+     * Returns true if this configuration came from Traefik's API, and so has no parsed file or labels. It is also true
+     * for a container that Traefik ignores, but that defines nothing.
+     */
+    boolean isOfApi() {
+        return tree.node().isMissingNode();
+    }
+
+    /**
+     * Returns the unknown keys of a source. Traefik refuses a whole file, or all labels of a container, for a key that
+     * it does not know; but a newer Traefik may know it.
+     */
+    static List<String> unknownKeys(UnreadKeys root, TraefikConfig config) {
+        root.harmless(SECTIONS);
+        List<String> unknown = new ArrayList<>(root.rest());
+        Stream.concat(elements(config), config.tlsOptions().values().stream())
+                .forEach(element -> element.unknownKeys()
+                        .forEach(key -> unknown.add(element.name().replaceFirst("@[^@]*$", "") + "." + key)));
+        return unknown;
+    }
+
+    private static Stream<Element> elements(TraefikConfig config) {
+        return Stream.of(config.http(), config.tcp())
+                .flatMap(routing -> Stream.of(routing.routers(), routing.services(), routing.middlewares()))
+                .flatMap(named -> named.values().stream());
+    }
+}
