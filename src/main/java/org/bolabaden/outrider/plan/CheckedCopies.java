@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.ownership.Place;
-import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
-import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 
 /**
  * Turns the services that the proxies have into those that the operator wants, for the verdict, the API and the metrics. The two differ

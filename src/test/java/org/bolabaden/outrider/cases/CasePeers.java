@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
 import org.bolabaden.outrider.fleet.holder.HeardHolders;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
-import org.bolabaden.outrider.fleet.routing.OwnReport;
-import org.bolabaden.outrider.fleet.routing.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What a node of a case knows of the others. Every link works, and a dead node's last report stays. */

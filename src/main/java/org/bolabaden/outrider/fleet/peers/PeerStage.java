@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
-import org.bolabaden.outrider.fleet.routing.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.health.drain.DrainSource;
 import org.bolabaden.outrider.health.drain.Drains;

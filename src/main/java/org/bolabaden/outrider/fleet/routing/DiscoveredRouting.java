@@ -28,6 +28,8 @@ import org.bolabaden.outrider.fleet.docker.faults.LoginServers;
 import org.bolabaden.outrider.fleet.docker.services.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.services.HostContests;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.observe.Event;

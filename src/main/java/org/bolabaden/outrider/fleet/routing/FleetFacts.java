@@ -13,6 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.health.drain.Drains;
 
 /**

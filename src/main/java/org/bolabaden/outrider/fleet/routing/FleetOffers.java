@@ -14,6 +14,8 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.services.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.services.RenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 
 /**
  * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.

@@ -26,6 +26,16 @@ import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.names.NameTable;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.services.FleetContenders;
+import org.bolabaden.outrider.fleet.routing.services.HostOwners;
+import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.ServiceTurns;
 
 /**
  * Decides who serves each name. {@link #decide} is pure: nodes with the same facts choose the same owners.

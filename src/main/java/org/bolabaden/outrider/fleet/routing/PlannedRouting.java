@@ -11,6 +11,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.routing.names.NameTable;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 
 /**

@@ -7,6 +7,7 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.docker.ContainerChange;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 
 /**
  * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.

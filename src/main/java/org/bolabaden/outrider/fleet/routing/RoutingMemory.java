@@ -14,6 +14,8 @@ import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 
 /** What one decision leaves to the next. Immutable. */
 public final class RoutingMemory {

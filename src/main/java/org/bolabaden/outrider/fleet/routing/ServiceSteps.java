@@ -26,6 +26,13 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.services.FleetCopies;
+import org.bolabaden.outrider.fleet.routing.services.HostOwners;
+import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.ServiceTurns;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 

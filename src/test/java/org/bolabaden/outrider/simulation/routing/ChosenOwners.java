@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.routing.PassedService;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 
 /** Describes a decision's owners in a form that does not depend on the node that made it. */
 final class ChosenOwners {

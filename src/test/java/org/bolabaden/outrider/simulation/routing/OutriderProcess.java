@@ -13,10 +13,10 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
-import org.bolabaden.outrider.fleet.routing.OwnReport;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.RoutingMemory;
-import org.bolabaden.outrider.fleet.routing.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 
 /**

@@ -7,8 +7,8 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SimulatedLeaseFile;
-import org.bolabaden.outrider.fleet.routing.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.simulation.disk.Disk;
 

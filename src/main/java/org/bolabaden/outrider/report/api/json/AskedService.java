@@ -4,7 +4,7 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker;
-import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.drain.TargetParser;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.NameLookups;
 import org.bolabaden.outrider.report.stages.JudgedState;

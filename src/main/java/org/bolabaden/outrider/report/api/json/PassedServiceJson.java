@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
-import org.bolabaden.outrider.fleet.routing.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.routing.FleetClaims;
-import org.bolabaden.outrider.fleet.routing.HostOwners;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */

@@ -35,7 +35,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.routing.HostOwners;
+import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,13 +20,13 @@ import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Place;
 
 /** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
-record ServiceTurns(Holdings holdings, NodeStates nodes) {
+public record ServiceTurns(Holdings holdings, NodeStates nodes) {
     /**
      * Returns the services with their turns.
      *
      * @param labelled the names of the services by Outrider's own labels
      */
-    SharedServices addTo(SharedServices shared, Set<String> labelled) {
+    public SharedServices addTo(SharedServices shared, Set<String> labelled) {
         if (holdings.byPlace().isEmpty()) {
             return shared;
         }

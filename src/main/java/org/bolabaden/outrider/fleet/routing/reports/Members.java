@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,15 +17,15 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param peers all nodes but this one
  * @param nodes the entries of services.yaml
  */
-record Members(NodeName self, Set<NodeName> peers, Map<NodeName, Node> nodes) {
+public record Members(NodeName self, Set<NodeName> peers, Map<NodeName, Node> nodes) {
 
     /** Returns the fleet as a removed node has to see it. */
-    Members alone() {
+    public Members alone() {
         return new Members(self, Set.of(), nodes);
     }
 
     /** A rename takes two edits. Between them, services.yaml has this node's address under another name than watcher.yaml. */
-    static Members of(Configuration files) {
+    public static Members of(Configuration files) {
         NodeName self = files.registry().nameOf(files.settings().node());
         Set<NodeName> peers = new LinkedHashSet<>(
                 PeerList.of(files.settings(), files.registry()).keySet());

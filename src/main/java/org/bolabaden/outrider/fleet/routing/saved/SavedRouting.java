@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.saved;
 
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
 
 /**
  * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the names of a node
@@ -42,14 +43,14 @@ public record SavedRouting(
             HolderLedger.UNSAVED);
 
     /** Returns the routes with this node's entry under its present name, so that they keep their age when it is renamed. */
-    Map<NodeName, NodeOffers> routesFor(NodeName self) {
+    public Map<NodeName, NodeOffers> routesFor(NodeName self) {
         Map<NodeName, NodeOffers> all = new TreeMap<>(routes);
         owners.self().map(all::remove).ifPresent(own -> all.put(self, own));
         return all;
     }
 
     /** Returns the links that this node reported last. */
-    Links links(Configuration files) {
+    public Links links(Configuration files) {
         NodeName self = Members.of(files).self();
         return Optional.ofNullable(routesFor(self).get(self))
                 .map(NodeOffers::links)

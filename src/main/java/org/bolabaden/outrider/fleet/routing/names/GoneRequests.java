@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.names;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,12 +8,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
 
 /** Keeps the names that are down in the {@link NameTable}, and takes those out that were removed or forgotten. Pure. */
-record GoneRequests(GoneNames gone, FleetClaims claims) {
+public record GoneRequests(GoneNames gone, FleetClaims claims) {
 
     /** Returns the rows of the running containers, corrected for the gone ones. */
-    Stream<WantedName> among(Stream<WantedName> running) {
+    public Stream<WantedName> among(Stream<WantedName> running) {
         Set<String> ended = gone.all().stream()
                 .filter(GoneName::isEnded)
                 .flatMap(this::rows)

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.saved;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,14 +59,14 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
     }
 
     /** Returns how many of the stopped claims are over by now. A claim ends so without any news from its node. */
-    long forgotten(Instant now) {
+    public long forgotten(Instant now) {
         return all.stream()
                 .filter(claim -> !claim.runs() && claim.source() != Source.OUTRIDER)
                 .filter(claim -> StoppedClaims.isOver(claim.gone().orElseThrow(), now))
                 .count();
     }
 
-    Optional<OfferedRoute> route(Claim claim) {
+    public Optional<OfferedRoute> route(Claim claim) {
         return Optional.ofNullable(routes.get(claim));
     }
 
@@ -117,7 +117,7 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
     }
 
     /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
-    Claim ofMissing(NodeName node, MissingName missing) {
+    public Claim ofMissing(NodeName node, MissingName missing) {
         OfferedName name = missing.name();
         String id = name.id();
         Instant since = all.stream()

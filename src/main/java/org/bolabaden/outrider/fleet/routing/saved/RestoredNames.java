@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.saved;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Path;

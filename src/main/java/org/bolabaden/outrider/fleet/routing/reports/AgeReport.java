@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +23,7 @@ public record AgeReport(Optional<Instant> begun, List<RememberedAge> remembered)
         remembered = List.copyOf(remembered);
     }
 
-    static AgeReport of(Optional<Instant> begun, List<Rank> ranks, NodeName self) {
+    public static AgeReport of(Optional<Instant> begun, List<Rank> ranks, NodeName self) {
         return new AgeReport(
                 begun,
                 ranks.stream()
@@ -33,7 +33,7 @@ public record AgeReport(Optional<Instant> begun, List<RememberedAge> remembered)
                         .toList());
     }
 
-    Stream<Rank> ranksOf(NodeName node) {
+    public Stream<Rank> ranksOf(NodeName node) {
         return remembered.stream()
                 .filter(age -> age.node().equals(node))
                 .map(age -> Rank.first(new Rank.Of(node, age.claim()), age.since()));

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public record OwnReport(
         GoneReport gone,
         HolderReport holders) {
 
-    static final OwnReport NONE = new OwnReport(Optional.empty(), List.of(), AgeReport.NONE);
+    public static final OwnReport NONE = new OwnReport(Optional.empty(), List.of(), AgeReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
     public OwnReport(Optional<NodeOffers> offers, List<PublishedService> containers, AgeReport ages) {

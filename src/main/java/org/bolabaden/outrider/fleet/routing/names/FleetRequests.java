@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.names;
 
 import java.util.List;
 import java.util.Map;
@@ -16,18 +16,21 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.services.HostOwners;
+import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /** Lists the names and ports that containers ask for, on all nodes, with what the decision has refused. Pure. */
-final class FleetRequests {
+public final class FleetRequests {
 
     private final HopChoices fleet;
     private final LabelledServices labelled;
     private final Map<String, List<Refusal>> refusedByHost;
     private final Map<SniName, PassedName> passed;
 
-    FleetRequests(HopChoices fleet, HostOwners owners, LabelledServices labelled, List<PassedName> passed) {
+    public FleetRequests(HopChoices fleet, HostOwners owners, LabelledServices labelled, List<PassedName> passed) {
         this.fleet = fleet;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
@@ -44,7 +47,7 @@ final class FleetRequests {
      *
      * @param traefik this node's Traefik; until it was read, the offers that an earlier process saved stand for it
      */
-    Stream<WantedName> all(FleetClaims claims, Optional<TraefikConfig> traefik) {
+    public Stream<WantedName> all(FleetClaims claims, Optional<TraefikConfig> traefik) {
         NodeName self = fleet.self();
         EntryPoints visitors = fleet.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
         return Stream.of(

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.List;
 import java.util.Map;

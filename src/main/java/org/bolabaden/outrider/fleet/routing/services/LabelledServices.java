@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.util.List;
 import java.util.Map;
@@ -21,6 +21,7 @@ import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
 
 /**
  * The services that containers get by Outrider's own labels. Pure.
@@ -34,7 +35,7 @@ import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
  * @param names the names of these services
  * @param pools those of them that are pools without a label that says so
  */
-record LabelledServices(
+public record LabelledServices(
         Configuration files,
         KnownContainers known,
         List<NotReached> notReached,
@@ -44,7 +45,7 @@ record LabelledServices(
         Set<String> names,
         List<UnaskedPool> pools) {
 
-    static LabelledServices of(
+    public static LabelledServices of(
             Configuration files,
             NodeName self,
             KnownContainers known,
@@ -66,7 +67,7 @@ record LabelledServices(
                 contest.unaskedPools());
     }
 
-    Optional<String> whyNotAtItsPort(Claim claim) {
+    public Optional<String> whyNotAtItsPort(Claim claim) {
         if (!known.ports().contains(claim.port())) {
             return Optional.of(KnownContainers.PORT_TAKEN);
         }
@@ -74,12 +75,12 @@ record LabelledServices(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    NewPools.Present beside(DiscoveredState state, GoneLedger gone) {
+    public NewPools.Present beside(DiscoveredState state, GoneLedger gone) {
         return NewPools.Present.of(
                 state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 
-    boolean hasService(String host) {
+    public boolean hasService(String host) {
         return files.registry().services().keySet().stream()
                 .anyMatch(name -> name.value().equalsIgnoreCase(host));
     }

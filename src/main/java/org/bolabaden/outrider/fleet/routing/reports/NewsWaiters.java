@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +19,7 @@ public final class NewsWaiters {
         }
     }
 
-    void releaseAll() {
+    public void releaseAll() {
         waiting.forEach(this::release);
     }
 }

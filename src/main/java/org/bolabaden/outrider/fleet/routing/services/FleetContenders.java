@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.time.Instant;
 import java.util.HashSet;
@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 
 /**
@@ -36,7 +37,7 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
  * @param withTraefik the nodes whose Traefik's offers count
  * @param docker this node's containers; empty if Docker is not asked, or has not answered this process
  */
-record FleetContenders(
+public record FleetContenders(
         NodeName self,
         Registry files,
         FleetClaims claims,
@@ -46,7 +47,7 @@ record FleetContenders(
         Optional<ContainerStates> docker) {
 
     /** Returns the contenders for all ports, and for the hosts that have a holder or ask for one. */
-    Contenders all(HolderLedger known, boolean dockerRead, boolean traefikRead) {
+    public Contenders all(HolderLedger known, boolean dockerRead, boolean traefikRead) {
         List<Claim> asking = asking().toList();
         Set<String> hosts =
                 known.holders().keySet().stream().map(Place::host).collect(Collectors.toCollection(HashSet::new));
@@ -134,7 +135,7 @@ record FleetContenders(
     }
 
     /** Returns true if this node's container is known to be removed. Only Docker can tell that, so a router from a file never is. */
-    boolean isRemoved(Place place, CopyId id) {
+    public boolean isRemoved(Place place, CopyId id) {
         if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelAdapter.PROVIDER)) {
             return false;
         }
@@ -154,7 +155,7 @@ record FleetContenders(
     }
 
     /** Returns the ids of this node's stopped names that have to stay among its offers. */
-    Set<String> kept(HolderDecision decision) {
+    public Set<String> kept(HolderDecision decision) {
         Set<String> stopped = gone.waiting(self);
         return stopped.isEmpty()
                 ? Set.of()

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
 
 /**
  * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and equal on all nodes
@@ -84,7 +85,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
     }
 
     /** Returns the ranks that a node's routes inherit from a guarded owner. */
-    Map<Rank.Of, Instant> inheritedRanks(NodeName node) {
+    public Map<Rank.Of, Instant> inheritedRanks(NodeName node) {
         return ownership.inheritedAges(node).entrySet().stream()
                 .filter(heir -> routes.containsKey(heir.getKey()))
                 .collect(Collectors.toMap(heir -> new Rank.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));

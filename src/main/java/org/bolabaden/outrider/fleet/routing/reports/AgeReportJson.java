@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ public record PassedService(Service service, PassedCopies copies) {
      *
      * @param running the other services, whose names are taken
      */
-    static List<PassedService> all(List<PassedCopies> names, Registry running, NodeName self) {
+    public static List<PassedService> all(List<PassedCopies> names, Registry running, NodeName self) {
         return names.stream()
                 .flatMap(copies -> copies.name().serviceNames().stream()
                         .filter(name -> running.service(name).isEmpty())
@@ -86,7 +86,7 @@ public record PassedService(Service service, PassedCopies copies) {
     }
 
     /** Returns the cause if this node's copy serves beside the one that has the turn. */
-    Optional<Cause> outOfTurn(Instant now) {
+    public Optional<Cause> outOfTurn(Instant now) {
         return copies.outOfTurn()
                 .map(why -> Cause.ofService(
                         CauseKind.COPIES,
@@ -98,7 +98,7 @@ public record PassedService(Service service, PassedCopies copies) {
     }
 
     /** Returns the cause if no node has all paths of the host. */
-    Optional<Cause> split(Instant now) {
+    public Optional<Cause> split(Instant now) {
         return copies.split()
                 .map(why -> Cause.ofService(
                         CauseKind.SPLIT_HOST,

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.names;
 
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ public record NameTable(List<WantedName> rows) {
     static final int HTTP = 80;
     static final int HTTPS = 443;
 
-    static NameTable of(Stream<WantedName> rows) {
+    public static NameTable of(Stream<WantedName> rows) {
         return new NameTable(rows.distinct()
                 .sorted(Comparator.comparing(WantedName::host).thenComparing(WantedName::port))
                 .toList());
@@ -33,7 +33,7 @@ public record NameTable(List<WantedName> rows) {
     }
 
     /** Returns what the services of services.yaml ask for. */
-    static Stream<WantedName> written(Registry files) {
+    public static Stream<WantedName> written(Registry files) {
         return files.services().values().stream()
                 .filter(service -> !service.isFollowed())
                 .flatMap(service -> {

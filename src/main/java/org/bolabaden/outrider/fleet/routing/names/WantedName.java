@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.names;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;

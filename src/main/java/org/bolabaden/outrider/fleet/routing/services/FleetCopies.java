@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.services;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,11 +23,12 @@ import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
 
 /** Adds to each shared claim what the decision has made of it. Pure. */
-final class FleetCopies {
+public final class FleetCopies {
 
     private final DiscoveredState state;
     private final HostOwners owners;
@@ -38,7 +39,7 @@ final class FleetCopies {
     private final Map<Integer, Service> ports = new HashMap<>();
     private final Map<SniName, ServiceName> passed = new HashMap<>();
 
-    FleetCopies(
+    public FleetCopies(
             DiscoveredState state,
             HostOwners owners,
             LabelledServices labelled,
@@ -80,7 +81,7 @@ final class FleetCopies {
      *
      * @param files the registry of services.yaml
      */
-    GoneDecision.Input input(FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
+    public GoneDecision.Input input(FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         NameOwners rules = new NameOwners(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing;
+package org.bolabaden.outrider.fleet.routing.saved;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /** Reads and writes the state files of a {@link SavedRouting}. One thread at a time may use it. */
-final class RoutingFiles {
+public final class RoutingFiles {
 
     private final Path stateDirectory;
     private final StateWriter routes;
@@ -30,7 +30,7 @@ final class RoutingFiles {
     private HolderLedger writtenHolders;
 
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
-    RoutingFiles(Path stateDirectory, EventSink events) {
+    public RoutingFiles(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
         this.routes =
                 new StateWriter(events, "after a restart, services of nodes that are out of reach would not be known");
@@ -86,12 +86,12 @@ final class RoutingFiles {
         }
     }
 
-    SavedRouting last() {
+    public SavedRouting last() {
         return written;
     }
 
     /** Writes the holders alone, if they have changed. */
-    void save(HolderLedger next) {
+    public void save(HolderLedger next) {
         if (!next.equals(writtenHolders) || holders.isBehind()) {
             holders.write(() -> HoldersFile.write(stateDirectory, next));
         }
@@ -99,7 +99,7 @@ final class RoutingFiles {
     }
 
     /** Writes each file that has changed, or whose last write failed. */
-    void save(SavedRouting next) {
+    public void save(SavedRouting next) {
         save(next.holders());
         if (!next.labels().equals(written.labels()) || labels.isBehind()) {
             labels.write(() -> LabelsFile.write(stateDirectory, next.labels()));
