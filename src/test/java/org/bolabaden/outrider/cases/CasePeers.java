@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
@@ -42,7 +42,7 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                         part(OwnReport::ages),
                         part(OwnReport::gone),
                         dead.keySet())
-                .with(new HeardHolders(part(report -> Optional.of(report.holders())), answering, Set.of()));
+                .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
     }
 
     private <T> Map<NodeName, T> part(Function<OwnReport, T> of) {

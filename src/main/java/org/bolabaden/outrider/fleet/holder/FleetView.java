@@ -18,7 +18,7 @@ public record FleetView(
         NodeName self,
         Set<NodeName> peers,
         Map<NodeName, String> addresses,
-        HeardHolders heard,
+        PeerHolderReports heard,
         Map<NodeName, Set<NodeName>> drained,
         boolean recovering) {
     boolean isMember(NodeName node) {

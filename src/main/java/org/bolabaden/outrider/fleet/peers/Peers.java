@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -264,10 +264,10 @@ public final class Peers implements DrainSource {
                 .with(holders());
     }
 
-    private HeardHolders holders() {
+    private PeerHolderReports holders() {
         Map<NodeName, Optional<HolderReport>> reports = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> reports.put(node, view.holders())));
-        return new HeardHolders(
+        return new PeerHolderReports(
                 reports,
                 those(member -> member.answersDirectly()
                         || (member.up() && member.relay().isPresent())),

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.docker.faults.LoginServers;
-import org.bolabaden.outrider.fleet.docker.services.HeardContainers;
 import org.bolabaden.outrider.fleet.docker.services.HostContests;
+import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
@@ -125,7 +125,7 @@ public final class DiscoveredRouting {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
-                        new LastingSessions(state.running(), passed, memory.holders.holdings()).causes(now),
+                        new UnendableSessionCauses(state.running(), passed, memory.holders.holdings()).causes(now),
                         memory.holders.findings().flatMap(holders -> holders.causes(now)),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
@@ -139,7 +139,7 @@ public final class DiscoveredRouting {
     List<NotReached> notReached() {
         return Stream.of(
                         facts.own().docker().stream().flatMap(seen -> seen.home().stream()),
-                        new HeardContainers(facts.peers().containers()).refused().stream(),
+                        new PeerContainers(facts.peers().containers()).refused().stream(),
                         labelled.notReached().stream())
                 .flatMap(Function.identity())
                 .distinct()

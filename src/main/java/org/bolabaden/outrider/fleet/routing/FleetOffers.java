@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.docker.services.HeardContainers;
+import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.docker.services.RenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
@@ -58,7 +58,7 @@ record FleetOffers(
     private Map<NodeName, List<PublishedService>> containersAfter(
             Members members, PeerFacts heard, List<PublishedService> own) {
         Map<NodeName, List<PublishedService>> all = RenamedNodes.carry(containers, nodes, members.nodes());
-        all.putAll(new HeardContainers(heard.containers()).understood());
+        all.putAll(new PeerContainers(heard.containers()).understood());
         all.keySet().retainAll(members.peers());
         all.put(members.self(), own);
         all.values().removeIf(List::isEmpty);

@@ -64,7 +64,7 @@ public final class FileContent {
             if (!found.isRegularFile() || found.size() != bytes.length) {
                 return false;
             }
-            RepeatedBytes now = new RepeatedBytes(bytes);
+            ComparingOutputStream now = new ComparingOutputStream(bytes);
             try (InputStream in = Files.newInputStream(file)) {
                 in.transferTo(now);
             }

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.reports.AgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
@@ -162,7 +162,7 @@ final class DecidingNode {
                                 part(OwnReport::ages),
                                 part(OwnReport::gone),
                                 dead.keySet())
-                        .with(new HeardHolders(
+                        .with(new PeerHolderReports(
                                 part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.ReplicaInfo;
 import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvents;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEventParser;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
 
@@ -50,7 +50,7 @@ public final class HostileSentinels {
         String text = Buffer.buffer(input).toString(StandardCharsets.UTF_8);
         int end = text.indexOf('\n');
         String channel = end < 0 ? text : text.substring(0, end);
-        Optional<SentinelEvent> event = SentinelEvents.parse(channel, text.substring(end + 1));
+        Optional<SentinelEvent> event = SentinelEventParser.parse(channel, text.substring(end + 1));
         return Reading.of(event.isPresent());
     }
 

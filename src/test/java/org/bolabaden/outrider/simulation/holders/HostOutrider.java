@@ -33,10 +33,10 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
 import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
@@ -243,7 +243,7 @@ final class HostOutrider {
                         part(NodeReport::ages),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
-                .with(new HeardHolders(part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
+                .with(new PeerHolderReports(part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
                                 && !fleet.now.isBefore(started.plus(HolderLedger.LONGEST_WAIT))));
     }

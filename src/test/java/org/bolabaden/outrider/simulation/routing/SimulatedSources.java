@@ -28,8 +28,8 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
@@ -116,10 +116,10 @@ final class SimulatedSources {
         return reused;
     }
 
-    private HeardHolders holders() {
+    private PeerHolderReports holders() {
         Map<Boolean, Set<NodeName>> byHeard =
                 answering.stream().collect(Collectors.partitioningBy(heard::containsKey, Collectors.toSet()));
-        return new HeardHolders(
+        return new PeerHolderReports(
                 part(report -> report.holders().map(this::understood)), byHeard.get(true), byHeard.get(false));
     }
 

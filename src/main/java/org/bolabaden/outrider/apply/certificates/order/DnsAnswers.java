@@ -8,7 +8,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeAnswers;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
-import org.bolabaden.outrider.apply.dns.update.TextPropagation;
+import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
 import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -18,7 +18,7 @@ final class DnsAnswers implements ChallengeAnswers {
     private static final String PREFIX = "_acme-challenge.";
 
     private final NameSet names;
-    private final ChallengeTexts texts;
+    private final ChallengeTxtRecords texts;
     private final Waiting waiting;
     private final FailedChallenge failed;
     private final List<ZoneTexts.Text> added = new ArrayList<>();
@@ -30,14 +30,14 @@ final class DnsAnswers implements ChallengeAnswers {
      * @param hurried whether a site is without a certificate meanwhile, and the authority has not yet missed such a record
      * @param refusals how many orders in a row may have failed for a missing record
      */
-    record Waiting(TextPropagation propagation, boolean hurried, int refusals) {}
+    record Waiting(TxtPropagationWait propagation, boolean hurried, int refusals) {}
 
     /**
      * Prepares the answers without calling the provider.
      *
      * @param test the self-test of HTTP-01, if DNS-01 stands in for that
      */
-    DnsAnswers(NameSet names, ChallengeTexts texts, Waiting waiting, Optional<SelfTestResult> test) {
+    DnsAnswers(NameSet names, ChallengeTxtRecords texts, Waiting waiting, Optional<SelfTestResult> test) {
         this.names = names;
         this.texts = texts;
         this.waiting = waiting;

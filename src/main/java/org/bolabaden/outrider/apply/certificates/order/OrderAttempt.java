@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeAnswers;
 import org.bolabaden.outrider.apply.certificates.order.acme.HttpAnswers;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalId;
-import org.bolabaden.outrider.apply.dns.update.TextPropagation;
+import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -30,7 +30,7 @@ record OrderAttempt(NameSet names, OrderDesk desk, FleetCertificates fleet, Orde
      * @param http the answers to HTTP-01; empty for a wildcard
      * @param texts the TXT records at the provider; empty without {@code dns:}
      */
-    Optional<Validation> begin(Optional<HttpAnswers> http, Optional<ChallengeTexts> texts, TextPropagation propagation)
+    Optional<Validation> begin(Optional<HttpAnswers> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
             throws InterruptedException {
         Optional<FailedOrder> refusal = desk.book().report().historyOf(names).refusal();
         boolean refusedByDns = refusal.filter(FailedOrder::isByDns).isPresent();

@@ -51,7 +51,7 @@ final class OrderBook {
     private final Map<NameSet, Instant> noticed = new HashMap<>();
     private final Set<NameSet> forced = new HashSet<>();
     private final Set<NameSet> underWay = new HashSet<>();
-    private final Retests retests = new Retests();
+    private final RetestSchedule retests = new RetestSchedule();
     private OrderReport identity;
     private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<WantedSet> needed = List.of();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The files for ordering in the state directory: the key of this node's ACME account, its {@link OrderReport}, and its TXT records. */
 final class OrderFiles {
     private static final StateFile<OrderReportJson> ORDERS = StateFile.of(OrderReportJson.class, "orders");
-    private static final StateFile<ChallengeTextsJson> TEXTS = StateFile.of(ChallengeTextsJson.class, "TXT records");
+    private static final StateFile<ChallengeTxtRecordsJson> TEXTS = StateFile.of(ChallengeTxtRecordsJson.class, "TXT records");
 
     private final Path directory;
     private final Path account;
@@ -91,7 +91,7 @@ final class OrderFiles {
     /** Returns the TXT records of challenges that this node may have in DNS. */
     List<ZoneTexts.Text> texts() {
         if (noted == null) {
-            noted = TEXTS.readIfIntact(texts, ChallengeTextsJson::toTexts).orElse(List.of());
+            noted = TEXTS.readIfIntact(texts, ChallengeTxtRecordsJson::toTexts).orElse(List.of());
         }
         return noted;
     }
@@ -99,7 +99,7 @@ final class OrderFiles {
     void saveTexts(List<ZoneTexts.Text> all) {
         if (!all.equals(noted)) {
             noted = all;
-            write(() -> TEXTS.write(texts, ChallengeTextsJson.of(all)));
+            write(() -> TEXTS.write(texts, ChallengeTxtRecordsJson.of(all)));
         }
     }
 

@@ -58,7 +58,7 @@ final class OrderLimits {
         // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
         // names.
         int beyond = WantedSet.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
-        SetHistory history = own.historyOf(names);
+        IssueHistory history = own.historyOf(names);
         boolean strict = isLetsEncrypt(own.authority());
         List<OrderTurn> limits = new ArrayList<>();
         history.refusal().map(failure -> backoff(failure, held, occasion)).ifPresent(limits::add);
@@ -105,7 +105,7 @@ final class OrderLimits {
      * Returns the earliest time for another certificate with the same names, whatever a clock or a renewal window says:
      * a day after the last was issued, or a quarter of the way from then to the held one's expiry if that is sooner.
      */
-    private static Optional<OrderTurn> spacing(SetHistory history, CertificateFacts held) {
+    private static Optional<OrderTurn> spacing(IssueHistory history, CertificateFacts held) {
         return history.lastIssued()
                 .map(last -> last.plus(
                         Times.least(DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
@@ -116,7 +116,7 @@ final class OrderLimits {
      * Keeps the last certificate that the authority allows in reserve, for a forced order or a certificate that is
      * about to expire.
      */
-    private static OrderTurn perSet(SetHistory history, Optional<CertificateFacts> held, boolean forced) {
+    private static OrderTurn perSet(IssueHistory history, Optional<CertificateFacts> held, boolean forced) {
         Instant sparing = bucket(history.counted(), PER_SET - 1);
         Instant urgent =
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
@@ -135,10 +135,10 @@ final class OrderLimits {
         for (Instant issued : counted) {
             full = Times.greatest(full, issued).plus(REFILL);
         }
-        int oldest = counted.size() - (int) SetHistory.KEPT.dividedBy(REFILL);
+        int oldest = counted.size() - (int) IssueHistory.KEPT.dividedBy(REFILL);
         return Times.greatest(
                 full.minus(REFILL.multipliedBy(capacity - 1L)),
-                oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(SetHistory.KEPT));
+                oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(IssueHistory.KEPT));
     }
 
     private static Optional<OrderTurn> newNames(

@@ -18,15 +18,15 @@ final class OrderMemory {
     private static final int MOST_SETS = 1_000;
 
     private final NodeName node;
-    private final Map<NameSet, SetHistory> history;
+    private final Map<NameSet, IssueHistory> history;
     private final Map<NameSet, FailedOrder> stuck = new HashMap<>();
 
-    OrderMemory(NodeName node, Map<NameSet, SetHistory> history) {
+    OrderMemory(NodeName node, Map<NameSet, IssueHistory> history) {
         this.node = node;
         this.history = new HashMap<>(history);
     }
 
-    Map<NameSet, SetHistory> history() {
+    Map<NameSet, IssueHistory> history() {
         return history;
     }
 
@@ -34,11 +34,11 @@ final class OrderMemory {
         return stuck;
     }
 
-    void hear(Map<NameSet, SetHistory> told, Instant now) {
+    void hear(Map<NameSet, IssueHistory> told, Instant now) {
         told.forEach((names, more) -> {
-            SetHistory recent = more.equals(history.get(names)) ? SetHistory.EMPTY : recent(more, now);
-            if (!recent.equals(SetHistory.EMPTY) && (history.size() < MOST_SETS || history.containsKey(names))) {
-                history.merge(names, recent, SetHistory::merge);
+            IssueHistory recent = more.equals(history.get(names)) ? IssueHistory.EMPTY : recent(more, now);
+            if (!recent.equals(IssueHistory.EMPTY) && (history.size() < MOST_SETS || history.containsKey(names))) {
+                history.merge(names, recent, IssueHistory::merge);
             }
         });
     }
@@ -49,11 +49,11 @@ final class OrderMemory {
      */
     void forgetOld(Instant now) {
         history.replaceAll((names, known) -> recent(known, now));
-        history.values().removeIf(SetHistory.EMPTY::equals);
+        history.values().removeIf(IssueHistory.EMPTY::equals);
     }
 
-    private static SetHistory recent(SetHistory all, Instant now) {
-        return all.between(now.minus(SetHistory.KEPT), now.plus(CLOCK_SLACK));
+    private static IssueHistory recent(IssueHistory all, Instant now) {
+        return all.between(now.minus(IssueHistory.KEPT), now.plus(CLOCK_SLACK));
     }
 
     /**
@@ -70,7 +70,7 @@ final class OrderMemory {
         stuck.remove(names);
         add(
                 names,
-                new SetHistory(
+                new IssueHistory(
                         Optional.of(at),
                         exempt ? List.of() : List.of(at),
                         first ? Optional.of(at) : Optional.empty(),
@@ -85,7 +85,7 @@ final class OrderMemory {
         Optional<Instant> lost = failure.kind() == OrderException.Kind.LOST ? Optional.of(now) : Optional.empty();
         FailedOrder refusal = FailedOrder.after(refusal(names), node, failure, now);
         stuck.remove(names);
-        add(names, new SetHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
+        add(names, new IssueHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
     }
 
     /** Returns true if DNS-01 does not work for these names. A provider's single failure may be an accident. */
@@ -96,10 +96,10 @@ final class OrderMemory {
     }
 
     Optional<FailedOrder> refusal(NameSet names) {
-        return history.getOrDefault(names, SetHistory.EMPTY).refusal();
+        return history.getOrDefault(names, IssueHistory.EMPTY).refusal();
     }
 
-    private void add(NameSet names, SetHistory more) {
-        history.merge(names, more, SetHistory::merge);
+    private void add(NameSet names, IssueHistory more) {
+        history.merge(names, more, IssueHistory::merge);
     }
 }

@@ -29,7 +29,7 @@ public record OrderReport(
         Set<NameSet> able,
         Optional<OrderClaim> claim,
         Map<NameSet, FailedOrder> stuck,
-        Map<NameSet, SetHistory> history) {
+        Map<NameSet, IssueHistory> history) {
     public OrderReport {
         able = Set.copyOf(able);
         stuck = Map.copyOf(stuck);
@@ -41,7 +41,7 @@ public record OrderReport(
     }
 
     /** Returns this node's report with only the parts that must survive a restart. */
-    OrderReport remembering(Optional<OrderClaim> atWork, Map<NameSet, SetHistory> known) {
+    OrderReport remembering(Optional<OrderClaim> atWork, Map<NameSet, IssueHistory> known) {
         return new OrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 
@@ -49,8 +49,8 @@ public record OrderReport(
         return new OrderReport(node, authority, otherThumbprint, able, claim, stuck, history);
     }
 
-    SetHistory historyOf(NameSet names) {
-        return history.getOrDefault(names, SetHistory.EMPTY);
+    IssueHistory historyOf(NameSet names) {
+        return history.getOrDefault(names, IssueHistory.EMPTY);
     }
 
     /** Returns the sentence for an operator while this node orders the certificate. */

@@ -83,7 +83,7 @@ record OrderReportJson(
     record ClaimedSet(String names, boolean dns, Optional<String> finding) {}
 
     record History(Optional<Long> issued, List<Long> counted, Optional<Long> first, Optional<Failure> refusal) {
-        static History of(SetHistory known, Set<FailedOrder> withText) {
+        static History of(IssueHistory known, Set<FailedOrder> withText) {
             return new History(
                     known.lastIssued().map(Instant::getEpochSecond),
                     known.counted().stream().map(Instant::getEpochSecond).toList(),
@@ -91,8 +91,8 @@ record OrderReportJson(
                     known.refusal().map(failure -> Failure.of(failure, withText.contains(failure))));
         }
 
-        SetHistory toHistory() {
-            return new SetHistory(
+        IssueHistory toHistory() {
+            return new IssueHistory(
                     issued.map(OrderReportJson::instant),
                     counted.stream().map(OrderReportJson::instant).toList(),
                     first.map(OrderReportJson::instant),

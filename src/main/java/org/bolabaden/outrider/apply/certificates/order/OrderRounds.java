@@ -41,7 +41,7 @@ final class OrderRounds {
     private static final int MOST_DOUBTFUL = 40;
 
     private final FleetCertificates fleet;
-    private final ChallengeTypes challengeTypes;
+    private final ChallengeClients challengeTypes;
     private final OrderEvents events;
     private final Runnable claimsChanged;
     private final SelfTests tests;
@@ -57,7 +57,7 @@ final class OrderRounds {
      */
     OrderRounds(
             FleetCertificates fleet,
-            ChallengeTypes challengeTypes,
+            ChallengeClients challengeTypes,
             OrderEvents events,
             Runnable claimsChanged,
             Runnable wake) {
@@ -120,7 +120,7 @@ final class OrderRounds {
                 && validations.isEmpty()
                 && !desk.files().texts().isEmpty()) {
             nextCleaning = Deadline.after(LONGEST_PAUSE);
-            Optional<ChallengeTexts> texts = challengeTypes.texts(settings, desk.files());
+            Optional<ChallengeTxtRecords> texts = challengeTypes.texts(settings, desk.files());
             if (texts.isPresent()) {
                 texts.get().removeLeftovers();
             }

@@ -54,7 +54,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final OrderFiles files;
     private final OrderEvents outcomes;
     private final ChallengeRoute challengeRoute;
-    private final Supplier<ChallengeTypes> challengeTypes;
+    private final Supplier<ChallengeClients> challengeTypes;
     private final Worker orderer;
     private final Worker follower;
     private volatile Optional<Configuration> running = Optional.empty();
@@ -90,7 +90,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 publicVertx,
                 events,
                 clock,
-                () -> ChallengeTypes.ofTheMachine(publicVertx));
+                () -> ChallengeClients.ofTheMachine(publicVertx));
     }
 
     OrderStage(
@@ -103,7 +103,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             Vertx publicVertx,
             EventSink events,
             AuthorityClock clock,
-            Supplier<ChallengeTypes> challengeTypes) {
+            Supplier<ChallengeClients> challengeTypes) {
         this.fleet = fleet;
         this.proofs = proofs;
         this.routing = routing;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.load.services.ServicesInText;
+import org.bolabaden.outrider.config.registry.load.services.DecodedServices;
 import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * @param services the finished services
  */
 record EarlierLoad(
-        Optional<RegistryRights> rights, Map<Path, ServicesInText> files, Map<ServiceName, Service> services) {
+        Optional<RegistryRights> rights, Map<Path, DecodedServices> files, Map<ServiceName, Service> services) {
     static final EarlierLoad NONE = new EarlierLoad(Optional.empty(), Map.of(), Map.of());
 
     /** Returns this load if it was made with the same rights, and else none. */
@@ -24,8 +24,8 @@ record EarlierLoad(
         return rights.equals(Optional.of(now)) ? this : NONE;
     }
 
-    ServicesInText of(Path file) {
-        return files.getOrDefault(file, ServicesInText.NONE);
+    DecodedServices of(Path file) {
+        return files.getOrDefault(file, DecodedServices.NONE);
     }
 
     /** Returns the earlier object of a service that has not changed, so that all later comparisons succeed by identity. */

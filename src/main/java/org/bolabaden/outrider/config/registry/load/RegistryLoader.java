@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.services.DecodedServices;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.RawRegistry;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.load.services.ServicesInText;
 import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
@@ -63,7 +63,7 @@ public final class RegistryLoader {
     private final RegistryAssembly assembly;
     private final FileContext context;
     private final EarlierLoad earlier;
-    private final Map<Path, ServicesInText> files = new HashMap<>();
+    private final Map<Path, DecodedServices> files = new HashMap<>();
     private final IncludeWalk walk = new IncludeWalk();
     private final Set<Path> begun = new HashSet<>();
     private final Set<Path> watched = new TreeSet<>();
@@ -146,15 +146,15 @@ public final class RegistryLoader {
 
     private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
         Mistakes own = new Mistakes();
-        Optional<ServicesInText.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
+        Optional<DecodedServices.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
         DecodeContext where = new DecodeContext(own, context.telling(place -> linesWithFiles.add(place.line())));
         Optional<RawRegistry> written = tree.flatMap(read -> form.decode(read, where));
         if (written.isPresent() && own.none()) {
-            Optional<ServicesInText> all = text.orElseThrow()
+            Optional<DecodedServices> all = text.orElseThrow()
                     .complete(written.get().services(), tree.orElseThrow().size(), linesWithFiles);
-            values += all.map(ServicesInText::mostValues).orElse(0);
+            values += all.map(DecodedServices::mostValues).orElse(0);
             all.ifPresentOrElse(
                     services -> files.put(source.path(), services),
                     () -> mistakes.add(SourcePosition.startOf(source.path()), "must be read as a whole"));

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.LastResult;
 
-/** Gives the verdict the {@link LoginSlips} of this node. It looks again only when the containers or Traefik's configuration change. */
+/** Gives the verdict the {@link DoubtfulLogins} of this node. It looks again only when the containers or Traefik's configuration change. */
 public final class LoginNotes implements Stage, CauseSource {
     private final Supplier<List<Container>> containers;
     private final Supplier<Optional<TraefikConfig>> traefik;
@@ -26,7 +26,7 @@ public final class LoginNotes implements Stage, CauseSource {
     public List<Cause> causes(Instant now) {
         List<Container> running = containers.get();
         return traefik.get()
-                .map(config -> notes.of(List.of(running, config), () -> new LoginSlips(running, config, now).all()))
+                .map(config -> notes.of(List.of(running, config), () -> new DoubtfulLogins(running, config, now).all()))
                 .orElse(List.of());
     }
 }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
-import org.bolabaden.outrider.fleet.holder.HeardHolders;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 
 /**
  * The last reports of the peers that were heard since this process began.
@@ -30,7 +30,7 @@ public record PeerFacts(
         Set<NodeName> unanswered,
         boolean removed,
         Set<String> formerNodes,
-        HeardHolders holders) {
+        PeerHolderReports holders) {
 
     /** The facts before any peer has answered. */
     public static final PeerFacts NONE = new PeerFacts(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
@@ -42,7 +42,7 @@ public record PeerFacts(
             Map<NodeName, AgeReport> ages,
             Map<NodeName, GoneReport> gone,
             Set<NodeName> unanswered) {
-        this(offers, containers, ages, gone, unanswered, false, Set.of(), HeardHolders.NONE);
+        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
     }
 
     /** Returns these facts with what is known of removals. */
@@ -51,7 +51,7 @@ public record PeerFacts(
     }
 
     /** Returns these facts with what the peers say about holders. */
-    public PeerFacts with(HeardHolders heard) {
+    public PeerFacts with(PeerHolderReports heard) {
         return new PeerFacts(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
     }
 }

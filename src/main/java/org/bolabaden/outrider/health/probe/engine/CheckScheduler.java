@@ -30,7 +30,7 @@ final class CheckScheduler {
     private final DueQueue<TimedTask> deadlines = new DueQueue<>();
     private final RunningChecks running;
     private final ProbeLoop loop;
-    private final CheckNames names;
+    private final AddressLookup names;
     private final ResultDispatcher reports;
     private final ResourceLimits limits;
 
@@ -48,7 +48,7 @@ final class CheckScheduler {
             ResultDispatcher reports,
             ResourceLimits limits) {
         this.loop = loop;
-        this.names = new CheckNames(resolver, proxied, deadlines, loop::now, this);
+        this.names = new AddressLookup(resolver, proxied, deadlines, loop::now, this);
         this.reports = reports;
         this.limits = limits;
         this.running = new RunningChecks(maxConcurrent, loop, deadlines, commands, reports, limits, this);

@@ -41,7 +41,7 @@ public record AttachedReplicas(
 
     private static List<Endpoint> replicas(String info, Pattern form) {
         return matches(info, "slave", form)
-                .flatMap(line -> SentinelEvents.endpoint(line.group(1), line.group(2)).stream())
+                .flatMap(line -> SentinelEventParser.endpoint(line.group(1), line.group(2)).stream())
                 .toList();
     }
 

@@ -13,7 +13,7 @@ public record ReplicaInfo(RedisRole.Replica role, boolean promotable) {
         if (!has(info, "role", "slave")) {
             return Optional.empty();
         }
-        return SentinelEvents.endpoint(
+        return SentinelEventParser.endpoint(
                         ServerInfo.field(info, "master_host").orElse(""),
                         ServerInfo.field(info, "master_port").orElse(""))
                 .map(of -> new ReplicaInfo(

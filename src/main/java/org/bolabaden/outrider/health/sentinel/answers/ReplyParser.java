@@ -50,10 +50,10 @@ public final class ReplyParser {
     public static Optional<MasterView> master(Map<String, String> fields, List<String> address) {
         boolean leads = fields.getOrDefault("flags", "").contains("failover_in_progress");
         Optional<Endpoint> named = leads && address.size() == 2
-                ? SentinelEvents.endpoint(address.getFirst(), address.getLast())
+                ? SentinelEventParser.endpoint(address.getFirst(), address.getLast())
                 : Optional.empty();
         return named.or(() -> place(fields))
-                .flatMap(where -> SentinelEvents.epoch(fields.getOrDefault("config-epoch", ""))
+                .flatMap(where -> SentinelEventParser.epoch(fields.getOrDefault("config-epoch", ""))
                         .map(epoch -> new MasterView(where, epoch, flags(fields.getOrDefault("flags", "")))));
     }
 
@@ -92,7 +92,7 @@ public final class ReplyParser {
     }
 
     static Optional<Endpoint> place(Map<String, String> fields) {
-        return SentinelEvents.endpoint(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
+        return SentinelEventParser.endpoint(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
     }
 
     /**
@@ -107,7 +107,7 @@ public final class ReplyParser {
             case "slave" ->
                 words.size() < REPLICA_WORDS
                         ? Optional.empty()
-                        : SentinelEvents.endpoint(words.get(1), words.get(2))
+                        : SentinelEventParser.endpoint(words.get(1), words.get(2))
                                 .map(of -> new RedisRole.Replica(
                                         of, words.get(REPLICA_WORDS - 1).equals("connected")));
             default -> Optional.empty();

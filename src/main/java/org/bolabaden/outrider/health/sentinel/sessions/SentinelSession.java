@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
-import org.bolabaden.outrider.health.sentinel.answers.SentinelEvents;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEventParser;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -188,7 +188,7 @@ final class SentinelSession {
     }
 
     private void published(String channel, String payload) {
-        SentinelEvents.parse(channel, payload).ifPresent(event -> {
+        SentinelEventParser.parse(channel, payload).ifPresent(event -> {
             if (event instanceof SentinelEvent.Tilt now) {
                 tilt = now.on();
             }

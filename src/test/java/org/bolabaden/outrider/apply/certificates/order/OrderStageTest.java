@@ -481,7 +481,7 @@ class OrderStageTest {
         ZoneTexts.Text text = new ZoneTexts.Text("_acme-challenge.shop.spf.example.org", "d".repeat(43));
         OrderingNode node = withDns("alder");
         NodeSettings settings = new ConfigurationDirectory(directory.resolve("alder"), Map.of()).settings();
-        ChallengeTypes.ofTheMachine(vertx)
+        ChallengeClients.ofTheMachine(vertx)
                 .texts(settings, new OrderFiles(settings.stateDir(), event -> {}))
                 .orElseThrow()
                 .add(text);

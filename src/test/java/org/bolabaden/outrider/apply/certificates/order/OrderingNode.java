@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
-import org.bolabaden.outrider.apply.dns.update.TextPropagation;
+import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -127,12 +127,12 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
         return this;
     }
 
-    private ChallengeTypes challengeTypes() {
+    private ChallengeClients challengeTypes() {
         HttpCaller web = new HttpCaller(vertx, Duration.ofSeconds(5), 4_096);
 
-        return new ChallengeTypes(
+        return new ChallengeClients(
                 new TokenFetcher(web, host -> dns.of(host), httpPort, patience),
-                new TextPropagation(dnsPort, Duration.ofSeconds(30), blind, margins),
+                new TxtPropagationWait(dnsPort, Duration.ofSeconds(30), blind, margins),
                 web,
                 Map.of());
     }

@@ -104,7 +104,7 @@ class ZoneTextsTest {
     void aPublicServerThatLagsBehindIsWaitedForAndThenNamed() throws Exception {
         try (NamedServer primary = new NamedServer(directory.resolve("primary"));
                 NamedServer lagging = new NamedServer(directory.resolve("lagging"))) {
-            TextPropagation propagation = new TextPropagation(
+            TxtPropagationWait propagation = new TxtPropagationWait(
                     lagging.port(), Duration.ofMillis(500), Duration.ofMinutes(10), List.of(Duration.ofMillis(700)));
             zoneAt(primary).add(OURS);
             assertThat(propagation.await(zoneAt(primary), List.of(OURS), false, 0))

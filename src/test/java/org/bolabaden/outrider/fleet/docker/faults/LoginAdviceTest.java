@@ -35,7 +35,7 @@ class LoginAdviceTest {
         TraefikConfig traefik = Stream.of(running)
                 .map(one -> LabelAdapter.read(one.labels()))
                 .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
-        return new LoginSlips(List.of(running), traefik, Instant.EPOCH).all();
+        return new DoubtfulLogins(List.of(running), traefik, Instant.EPOCH).all();
     }
 
     private static String remedy(String address, Container... running) {

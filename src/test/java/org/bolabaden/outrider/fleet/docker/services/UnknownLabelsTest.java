@@ -78,7 +78,7 @@ class UnknownLabelsTest {
         ((ObjectNode) told.get(0)).put("planted", "staff");
         NodeName other = new NodeName("node2");
 
-        HeardContainers heard = new HeardContainers(Map.of(other, PublishedServicesJson.read(told)));
+        PeerContainers heard = new PeerContainers(Map.of(other, PublishedServicesJson.read(told)));
 
         assertThat(heard.understood().get(other))
                 .extracting(PublishedService::name)

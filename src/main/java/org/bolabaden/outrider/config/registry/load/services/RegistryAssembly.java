@@ -51,8 +51,8 @@ public final class RegistryAssembly {
     private final List<RawService> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final UniqueNames nodeNames;
-    private final SharedPlaces places;
-    private final CheckMemory checkMemory;
+    private final ServiceOverlapCheck places;
+    private final CheckMemoryLimit checkMemory;
     private Values defaults = Values.NONE;
     private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
     private boolean discovers;
@@ -68,8 +68,8 @@ public final class RegistryAssembly {
         this.settings = settings;
         this.mistakes = mistakes;
         this.nodeNames = new UniqueNames("duplicate node", mistakes);
-        this.places = new SharedPlaces(mistakes);
-        this.checkMemory = new CheckMemory(mistakes);
+        this.places = new ServiceOverlapCheck(mistakes);
+        this.checkMemory = new CheckMemoryLimit(mistakes);
     }
 
     public void add(RawRegistry file) {
@@ -125,7 +125,7 @@ public final class RegistryAssembly {
         DependencyCheck.check(services, mistakes);
         MachineAddresses machine = MachineAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
-        OwnBinds binds = OwnBinds.here(settings, machine::has);
+        ProxyLoopCheck binds = ProxyLoopCheck.here(settings, machine::has);
         Map<ServiceName, Service> built = new LinkedHashMap<>();
         for (Section section : Section.values()) {
             services.stream()

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.yaml.YamlReader;
  * <p>A service that is put back still has the positions of the text in which it was decoded. So a load that finds a mistake must be
  * repeated on the whole text.
  */
-public final class ServicesInText {
-    public static final ServicesInText NONE = new ServicesInText("", List.of(), 0);
+public final class DecodedServices {
+    public static final DecodedServices NONE = new DecodedServices("", List.of(), 0);
 
     private final String text;
     private final List<Entry> entries;
@@ -38,7 +38,7 @@ public final class ServicesInText {
         }
     }
 
-    private ServicesInText(String text, List<Entry> entries, int mostValues) {
+    private DecodedServices(String text, List<Entry> entries, int mostValues) {
         this.text = text;
         this.entries = entries;
         this.mostValues = mostValues;
@@ -141,7 +141,7 @@ public final class ServicesInText {
          * @param values how many YAML values the parsed text has
          * @param linesWithFiles the lines that name a file. Whether that is allowed depends on the disk, so it is judged at each load
          */
-        public Optional<ServicesInText> complete(List<RawService> decoded, int values, NavigableSet<Integer> linesWithFiles) {
+        public Optional<DecodedServices> complete(List<RawService> decoded, int values, NavigableSet<Integer> linesWithFiles) {
             int[] lineEnds = offsets(whole, '\n').toArray();
             boolean standAlone = !refersToOtherLines(whole);
             List<Entry> all = new ArrayList<>();
@@ -165,7 +165,7 @@ public final class ServicesInText {
                 }
             }
             return isWhole() || (run == runs.size() && earlierValues + values <= YamlReader.MOST_VALUES)
-                    ? Optional.of(new ServicesInText(whole, all, earlierValues + values))
+                    ? Optional.of(new DecodedServices(whole, all, earlierValues + values))
                     : Optional.empty();
         }
 

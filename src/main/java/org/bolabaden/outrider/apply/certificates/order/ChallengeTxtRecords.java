@@ -8,7 +8,7 @@ import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
  * Adds and removes the TXT records of DNS-01. Each is noted on disk until it is removed, so that it is also removed after a crash, or when
  * the provider is back.
  */
-record ChallengeTexts(ZoneTexts zone, OrderFiles files) {
+record ChallengeTxtRecords(ZoneTexts zone, OrderFiles files) {
     // A provider that refuses every change would otherwise make the list grow with each attempt.
     private static final int MOST_NOTED = 100;
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
  * @param deadlines the queue in which a check waits for its lookup
  * @param clock supplies {@link System#nanoTime()}
  */
-record CheckNames(
+record AddressLookup(
         Resolver resolver,
         ProxiedNames proxied,
         DueQueue<TimedTask> deadlines,

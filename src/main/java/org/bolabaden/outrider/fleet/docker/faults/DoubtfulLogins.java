@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.NameList;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds the logins that Traefik accepts although they guard nothing, or let no user in. Each may be meant, so it is only a note. Pure. */
-final class LoginSlips {
+final class DoubtfulLogins {
     private static final Set<String> LOGINS = Set.of("basicauth", "digestauth", "forwardauth");
     private static final String ROUTERS = "traefik.http.routers.";
     private static final int LONGEST = 500;
@@ -59,7 +59,7 @@ final class LoginSlips {
         }
     }
 
-    LoginSlips(List<Container> running, TraefikConfig traefik, Instant now) {
+    DoubtfulLogins(List<Container> running, TraefikConfig traefik, Instant now) {
         this.traefik = traefik;
         this.now = now;
         this.containers = running.stream()
@@ -201,7 +201,7 @@ final class LoginSlips {
     private static String label(Router router, List<String> more) {
         return Stream.concat(router.middlewares().stream(), more.stream())
                 .distinct()
-                .map(LoginSlips::plain)
+                .map(DoubtfulLogins::plain)
                 .collect(
                         Collectors.joining(",", "the label '" + ROUTERS + plain(router.name()) + ".middlewares=", "'"));
     }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
-record LastingSessions(Configuration running, PassedRouting passed, Holdings holdings) {
+record UnendableSessionCauses(Configuration running, PassedRouting passed, Holdings holdings) {
     Stream<Cause> causes(Instant now) {
         return holdings.byPlace().entrySet().stream()
                 .filter(held -> held.getValue().copies().standsIn()

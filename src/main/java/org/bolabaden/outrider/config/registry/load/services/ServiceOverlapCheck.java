@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
  * Checks that each request and each connection matches only one service, and that services which share a host or a port
  * have compatible settings.
  */
-final class SharedPlaces {
+final class ServiceOverlapCheck {
     private final Mistakes mistakes;
     private final UniqueNames names;
     private final UniqueNames hosts;
@@ -29,7 +29,7 @@ final class SharedPlaces {
     private final UniqueNames serverNames;
     private final Map<Object, Service> first = new HashMap<>();
 
-    SharedPlaces(Mistakes mistakes) {
+    ServiceOverlapCheck(Mistakes mistakes) {
         this.mistakes = mistakes;
         this.names = new UniqueNames("duplicate name of a service", mistakes);
         this.hosts = new UniqueNames("duplicate host", mistakes);

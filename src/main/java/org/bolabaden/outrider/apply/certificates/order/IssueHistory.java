@@ -17,14 +17,14 @@ import java.util.stream.Stream;
  * @param first when a certificate was issued that was not a renewal
  * @param refusal the last failure that the authority may have counted, unless a certificate was issued later
  */
-record SetHistory(
+record IssueHistory(
         Optional<Instant> lastIssued, List<Instant> counted, Optional<Instant> first, Optional<FailedOrder> refusal) {
     static final Duration KEPT = Duration.ofDays(14);
-    static final SetHistory EMPTY = new SetHistory(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+    static final IssueHistory EMPTY = new IssueHistory(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
     private static final int MOST = 20;
 
-    SetHistory {
+    IssueHistory {
         counted = counted.stream()
                 .distinct()
                 .sorted(Comparator.reverseOrder())
@@ -35,10 +35,10 @@ record SetHistory(
                 failure -> lastIssued.filter(failure.at()::isBefore).isEmpty());
     }
 
-    SetHistory merge(SetHistory other) {
+    IssueHistory merge(IssueHistory other) {
         return equals(other)
                 ? this
-                : new SetHistory(
+                : new IssueHistory(
                         later(lastIssued, other.lastIssued),
                         Stream.concat(counted.stream(), other.counted.stream()).toList(),
                         later(first, other.first),
@@ -50,9 +50,9 @@ record SetHistory(
     }
 
     /** Returns only the part of the history that lies between the two instants. */
-    SetHistory between(Instant from, Instant to) {
+    IssueHistory between(Instant from, Instant to) {
         Predicate<Instant> within = at -> !at.isBefore(from) && !at.isAfter(to);
-        return new SetHistory(
+        return new IssueHistory(
                 lastIssued.filter(within),
                 counted.stream().filter(within).toList(),
                 first.filter(within),

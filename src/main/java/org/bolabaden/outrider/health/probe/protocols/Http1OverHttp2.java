@@ -18,7 +18,7 @@ import org.bolabaden.outrider.health.probe.PeerDetails;
  * @param http1 supplies the request and judges the response
  * @param scheme the scheme of the requested URL
  */
-public record Http2Source(Prober.Source http1, String scheme) implements Prober.Source {
+public record Http1OverHttp2(Prober.Source http1, String scheme) implements Prober.Source {
     // These headers apply to one HTTP/1.1 connection only, and are not translated.
     private static final Set<String> HOP_BY_HOP =
             Set.of("connection", "keep-alive", "proxy-connection", "transfer-encoding", "upgrade");
@@ -30,7 +30,7 @@ public record Http2Source(Prober.Source http1, String scheme) implements Prober.
 
     @Override
     public boolean saysTheSame(Prober.Source other) {
-        return other instanceof Http2Source http2 && scheme.equals(http2.scheme) && http1.saysTheSame(http2.http1);
+        return other instanceof Http1OverHttp2 http2 && scheme.equals(http2.scheme) && http1.saysTheSame(http2.http1);
     }
 
     /** A prober that starts the HTTP/2 exchange once the HTTP/1.1 prober has produced its request. */
@@ -59,7 +59,7 @@ public record Http2Source(Prober.Source http1, String scheme) implements Prober.
         public NextStep received(ByteBuffer bytes) {
             NextStep step = http2.received(bytes);
             return step instanceof NextStep.Reconnect again
-                    ? new NextStep.Reconnect(new Http2Source(again.next(), scheme))
+                    ? new NextStep.Reconnect(new Http1OverHttp2(again.next(), scheme))
                     : step;
         }
 

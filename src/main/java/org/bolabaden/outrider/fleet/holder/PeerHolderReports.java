@@ -13,20 +13,20 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param pending the peers whose first request has not ended yet
  * @param overdue true once this process has asked for {@link HolderLedger#LONGEST_WAIT}
  */
-public record HeardHolders(
+public record PeerHolderReports(
         Map<NodeName, Optional<HolderReport>> reports,
         Set<NodeName> answering,
         Set<NodeName> pending,
         boolean overdue) {
     /** The facts of a command that asks no peer. */
-    public static final HeardHolders NONE = new HeardHolders(Map.of(), Set.of(), Set.of());
+    public static final PeerHolderReports NONE = new PeerHolderReports(Map.of(), Set.of(), Set.of());
 
     /** Creates the answers of a process that has not asked for long. */
-    public HeardHolders(Map<NodeName, Optional<HolderReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
+    public PeerHolderReports(Map<NodeName, Optional<HolderReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
         this(reports, answering, pending, false);
     }
 
-    public HeardHolders overdue(boolean over) {
-        return new HeardHolders(reports, answering, pending, over);
+    public PeerHolderReports overdue(boolean over) {
+        return new PeerHolderReports(reports, answering, pending, over);
     }
 }

@@ -9,14 +9,14 @@ import net.jqwik.api.constraints.StringLength;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
-class SentinelEventsTest {
+class SentinelEventParserTest {
     private static final String ID = "0123456789abcdef0123456789abcdef01234567";
     private static final String PRIMARY = "master mymaster 127.0.0.1 7001";
     private static final String REPLICA = "slave 127.0.0.1:7002 127.0.0.1 7002 @ mymaster 127.0.0.1 7001";
     private static final Endpoint SECOND = new Endpoint("127.0.0.1", 7002);
 
     private static SentinelEvent event(String channel, String payload) {
-        return SentinelEvents.parse(channel, payload).orElseThrow();
+        return SentinelEventParser.parse(channel, payload).orElseThrow();
     }
 
     @Test
@@ -92,23 +92,23 @@ class SentinelEventsTest {
 
     @Test
     void whatIsNotOfTheKnownFormIsNothing() {
-        assertThat(SentinelEvents.parse("+new-epoch", "-1")).isEmpty();
-        assertThat(SentinelEvents.parse("+new-epoch", "99999999999999999999")).isEmpty();
-        assertThat(SentinelEvents.parse("+vote-for-leader", ID)).isEmpty();
-        assertThat(SentinelEvents.parse("+vote-for-leader", "me 7")).isEmpty();
-        assertThat(SentinelEvents.parse("+selected-slave", PRIMARY)).isEmpty();
-        assertThat(SentinelEvents.parse("+switch-master", "mymaster 127.0.0.1 7001 127.0.0.1 70020"))
+        assertThat(SentinelEventParser.parse("+new-epoch", "-1")).isEmpty();
+        assertThat(SentinelEventParser.parse("+new-epoch", "99999999999999999999")).isEmpty();
+        assertThat(SentinelEventParser.parse("+vote-for-leader", ID)).isEmpty();
+        assertThat(SentinelEventParser.parse("+vote-for-leader", "me 7")).isEmpty();
+        assertThat(SentinelEventParser.parse("+selected-slave", PRIMARY)).isEmpty();
+        assertThat(SentinelEventParser.parse("+switch-master", "mymaster 127.0.0.1 7001 127.0.0.1 70020"))
                 .isEmpty();
-        assertThat(SentinelEvents.parse("+sdown", "master")).isEmpty();
-        assertThat(SentinelEvents.parse("+sdown", PRIMARY + " ".repeat(1_000))).isEmpty();
+        assertThat(SentinelEventParser.parse("+sdown", "master")).isEmpty();
+        assertThat(SentinelEventParser.parse("+sdown", PRIMARY + " ".repeat(1_000))).isEmpty();
     }
 
     @Property
     void nothingThatArrivesIsTooMuch(
             @ForAll @StringLength(max = 40) String channel, @ForAll @StringLength(max = 200) String payload) {
-        assertThat(SentinelEvents.parse(channel, payload)).isInstanceOf(Optional.class);
-        assertThat(SentinelEvents.parse("+selected-slave", "slave x " + payload))
+        assertThat(SentinelEventParser.parse(channel, payload)).isInstanceOf(Optional.class);
+        assertThat(SentinelEventParser.parse("+selected-slave", "slave x " + payload))
                 .isInstanceOf(Optional.class);
-        assertThat(SentinelEvents.parse("+switch-master", "m " + payload)).isInstanceOf(Optional.class);
+        assertThat(SentinelEventParser.parse("+switch-master", "m " + payload)).isInstanceOf(Optional.class);
     }
 }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.time.Backoff;
  * Remembers when this node repeats the self-test of a name that the authority has refused. The test costs no limit, and the authority is
  * asked before its time only if the test sees something new. It does no I/O and is not thread-safe.
  */
-final class Retests {
+final class RetestSchedule {
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(15), Duration.ofMinutes(10));
 
     private final Map<NameSet, Next> next = new HashMap<>();

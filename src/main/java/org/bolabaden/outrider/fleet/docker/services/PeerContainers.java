@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
  * The containers that the other nodes report, divided into those that this release understands and those that it does
  * not. Pure.
  */
-public record HeardContainers(Map<NodeName, List<PublishedService>> said) {
+public record PeerContainers(Map<NodeName, List<PublishedService>> said) {
     public Map<NodeName, List<PublishedService>> understood() {
         Map<NodeName, List<PublishedService>> understood = new TreeMap<>(said);
         understood.replaceAll((node, services) -> services.stream()

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.time.Deadline;
  * @param blind how long to wait in a hurry if no server shows the records to this node
  * @param margins how long to wait after the records were seen: at first, after one refusal, and so on
  */
-public record TextPropagation(int port, Duration longest, Duration blind, List<Duration> margins) {
-    public static final TextPropagation PUBLIC = new TextPropagation(
+public record TxtPropagationWait(int port, Duration longest, Duration blind, List<Duration> margins) {
+    public static final TxtPropagationWait PUBLIC = new TxtPropagationWait(
             53,
             Duration.ofMinutes(2),
             Duration.ofSeconds(20),

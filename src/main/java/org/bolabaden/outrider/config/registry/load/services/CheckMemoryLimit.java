@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.yaml.Mistakes;
  * Estimates and limits the memory that the texts and expressions of a registry's checks will take. A small file can ask for much, because
  * every backend gets its own copy of what it inherits from {@code defaults}.
  */
-final class CheckMemory {
+final class CheckMemoryLimit {
     // This is a quarter of the heap, and leaves 3 kB to each backend of the largest registry.
     private static final int MOST_MIB = 64;
     private static final int BYTES_OF_STEP = 100;
@@ -26,7 +26,7 @@ final class CheckMemory {
     private final Set<Regex> compiled = new HashSet<>();
     private long bytes;
 
-    CheckMemory(Mistakes mistakes) {
+    CheckMemoryLimit(Mistakes mistakes) {
         this.mistakes = mistakes;
     }
 

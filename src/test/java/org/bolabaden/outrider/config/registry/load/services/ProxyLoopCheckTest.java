@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A HAProxy that would connect to itself, because a backend is at the port that it binds. */
-class OwnBindsTest {
+class ProxyLoopCheckTest {
     private static final String TCP = "templates: [{input: 'builtin:haproxy-tcp', output: /tmp/tcp.cfg}]";
     private static final String HTTP = "templates: [{input: 'builtin:haproxy-http', output: /tmp/http.cfg}]";
 

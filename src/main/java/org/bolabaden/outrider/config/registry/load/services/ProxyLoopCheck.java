@@ -28,18 +28,18 @@ import org.bolabaden.outrider.support.names.HostName;
  *     host's ports
  * @param bindsTcp whether a template makes HAProxy bind the ports of tcp services at {@code haproxy.tcp_bind}
  */
-record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apart, boolean bindsTcp) {
+record ProxyLoopCheck(NodeSettings settings, Predicate<String> ownAddress, boolean apart, boolean bindsTcp) {
     private static final Set<String> ALL_ADDRESSES = Set.of("", "*", "0.0.0.0", "::");
     // The marker files that Docker and Podman put into containers.
     private static final List<Path> CONTAINER = List.of(Path.of("/.dockerenv"), Path.of("/run/.containerenv"));
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
     /** Creates the finder for this machine's network and this node's templates. */
-    static OwnBinds here(NodeSettings settings, Predicate<String> ownAddress) {
+    static ProxyLoopCheck here(NodeSettings settings, Predicate<String> ownAddress) {
         boolean bindsTcp = settings.templates().stream()
                 .map(NodeSettings.Template::input)
                 .anyMatch(input -> input.equals("builtin:haproxy-tcp") || bindsLikeBuiltIn(input));
-        return new OwnBinds(settings, ownAddress, inContainersNetwork(), bindsTcp);
+        return new ProxyLoopCheck(settings, ownAddress, inContainersNetwork(), bindsTcp);
     }
 
     /**
@@ -104,7 +104,7 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
      */
     private static boolean inContainersNetwork() {
         return CONTAINER.stream().anyMatch(Files::exists)
-                && interfaces().stream().noneMatch(OwnBinds::endsHere);
+                && interfaces().stream().noneMatch(ProxyLoopCheck::endsHere);
     }
 
     private static List<Path> interfaces() {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class RepeatedBytesTest {
+class ComparingOutputStreamTest {
     @Test
     void whatWasWrittenComesBackAndIsCopiedOnlyIfItDiffers() {
         Random random = new Random(1);
@@ -17,7 +17,7 @@ class RepeatedBytesTest {
             if (next.length > 0 && random.nextBoolean()) {
                 next[random.nextInt(next.length)]++;
             }
-            RepeatedBytes written = new RepeatedBytes(known);
+            ComparingOutputStream written = new ComparingOutputStream(known);
             int piece = 1 + random.nextInt(6_000);
             for (int at = 0; at < next.length; at += piece) {
                 written.write(next, at, Math.min(piece, next.length - at));

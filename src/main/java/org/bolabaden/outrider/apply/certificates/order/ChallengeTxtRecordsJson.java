@@ -7,12 +7,12 @@ import org.bolabaden.outrider.support.json.JsonRecord;
 
 /** The TXT records of DNS-01 that this node may have in DNS, as they are saved. */
 @RegisterForReflection(ignoreNested = false)
-record ChallengeTextsJson(List<Noted> texts) implements JsonRecord {
+record ChallengeTxtRecordsJson(List<Noted> texts) implements JsonRecord {
 
     record Noted(String name, String value) {}
 
-    static ChallengeTextsJson of(List<ZoneTexts.Text> texts) {
-        return new ChallengeTextsJson(
+    static ChallengeTxtRecordsJson of(List<ZoneTexts.Text> texts) {
+        return new ChallengeTxtRecordsJson(
                 texts.stream().map(text -> new Noted(text.name(), text.value())).toList());
     }
 

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Collects bytes that are probably the same as last time, and allocates nothing while they are. Not thread-safe. */
-public final class RepeatedBytes extends OutputStream {
+public final class ComparingOutputStream extends OutputStream {
     private static final int BLOCK = 4 << 10;
 
     private final byte[] known;
@@ -18,7 +18,7 @@ public final class RepeatedBytes extends OutputStream {
     private int size;
 
     /** Compares with an array that must not change. */
-    public RepeatedBytes(byte[] known) {
+    public ComparingOutputStream(byte[] known) {
         this.known = known;
     }
 

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Parses the events that a Sentinel publishes. Unknown events are ignored: the Sentinel is asked again anyway. */
-public final class SentinelEvents {
+public final class SentinelEventParser {
     // These are positions in payloads such as "master mymaster 127.0.0.1 7001 …" and "slave 127.0.0.1:7002 127.0.0.1
     // 7002 @ mymaster 127.0.0.1 7001".
     private static final int OWN_NAME = 1;
@@ -13,7 +13,7 @@ public final class SentinelEvents {
     private static final int MASTER_OF_REPLICA = 5;
     private static final int LONGEST = 1_000;
 
-    private SentinelEvents() {}
+    private SentinelEventParser() {}
 
     /** Returns the event, or empty if the message concerns no master or has an unknown form. */
     public static Optional<SentinelEvent> parse(String channel, String payload) {
