@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.gone.OwnMissingNames;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /**
  * What one decision leaves to the next about gone names. Immutable and pure.

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.holder.RankDecision;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /**
  * The one memory of what this node offers by all kinds of label, with what has {@linkplain StoppedClaims stopped}. Immutable and pure.

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;

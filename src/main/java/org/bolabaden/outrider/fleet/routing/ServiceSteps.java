@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.services.FleetCopies;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;

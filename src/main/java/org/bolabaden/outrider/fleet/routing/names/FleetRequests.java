@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.fleet.traefik.model.Router;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /** Keeps the names that are down in the {@link NameTable}, and takes those out that were removed or forgotten. Pure. */
 public record GoneRequests(GoneNames gone, FleetClaims claims) {

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
 

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Place;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /**
  * The owners of all host names that containers ask for, by Traefik's labels or by {@code outrider.http}. Pure, and equal on all nodes

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.routing.saved.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.fleet.routing.saved;
+package org.bolabaden.outrider.fleet.routing.reports;
 
 import java.time.Instant;
 import java.util.ArrayList;
