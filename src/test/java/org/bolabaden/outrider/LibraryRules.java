@@ -76,7 +76,9 @@ abstract class LibraryRules {
                 .containsExactly("support.redis.RedisConnection");
         assertThat(usersOf(ROOT + "support.redis.RedisConnection"))
                 .contains(
-                        "health.sentinel.sessions.SentinelSession", "health.sentinel.sessions.RoleSession", "fleet.peers.RedisPeerStore");
+                        "health.sentinel.sessions.SentinelSession",
+                        "health.sentinel.sessions.RoleSession",
+                        "fleet.peers.RedisPeerStore");
         for (String socket :
                 List.of("io.vertx.core.net.NetSocket", "java.net.Socket", "java.nio.channels.SocketChannel")) {
             assertThat(usersOf(socket))

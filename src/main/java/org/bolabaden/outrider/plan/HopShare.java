@@ -26,7 +26,8 @@ public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
     public static HopShare of(NodeName node, ServicePlan plan, RouteVariant variant) {
-        return of(plan, backend -> backend.node().equals(node) && variant.edges().containsKey(node));
+        return of(
+                plan, backend -> backend.node().equals(node) && variant.edges().containsKey(node));
     }
 
     /** Returns this node's weight in a {@link SharePool}. */

@@ -239,7 +239,11 @@ class SidecarWiring {
                                 .discovered()
                                 .map(DiscoveredRouting::unlikeGuards)
                                 .orElse(Set.of()),
-                        new FullCopies(() -> configuration.peers().fleet().healthyRoutes(), configuration.discovery().healthyRoutes()::full), checks::probeOnce), replan,
+                        new FullCopies(
+                                () -> configuration.peers().fleet().healthyRoutes(),
+                                configuration.discovery().healthyRoutes()::full),
+                        checks::probeOnce),
+                replan,
                 events);
     }
 

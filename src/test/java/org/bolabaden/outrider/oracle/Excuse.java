@@ -16,7 +16,8 @@ enum Excuse {
     PATTERN_WITHOUT_ENTRY("it has a pattern, and no entry of services.yaml names the host's domain"),
     PATTERN_WITH_TLS_OPTIONS("it has a pattern and TLS options"),
     /** Such a request fares as it would without the pattern's entry. */
-    KEPT_FROM_THE_PATTERN("it has a pattern, and the request is for a guarded, disabled or passed router, or an unshared deeper pattern"),
+    KEPT_FROM_THE_PATTERN(
+            "it has a pattern, and the request is for a guarded, disabled or passed router, or an unshared deeper pattern"),
     PLAIN_HTTP_AT_443("it takes plain HTTP at the port of HTTPS"),
     HOP_BY_HEADERS("a node is not set up for the PROXY hop to its owner, or its HAProxy is dead"),
     /**

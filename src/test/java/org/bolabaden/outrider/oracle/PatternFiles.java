@@ -35,15 +35,18 @@ final class PatternFiles {
                 .filter(node -> node.outrider().isRunning())
                 .collect(Collectors.toMap(node -> node, PatternFiles::version));
         if (one.isInstalled()) {
-            fleet.nodes().forEach(node -> node.installed()
-                    .registry()
-                    .change(tree -> tree.remove(List.of("http", "discovery")).setAll(lines)));
+            fleet.nodes()
+                    .forEach(node -> node.installed()
+                            .registry()
+                            .change(tree ->
+                                    tree.remove(List.of("http", "discovery")).setAll(lines)));
         } else {
             fleet.services(lines.isEmpty() ? "" : Yaml.write(lines));
         }
         written = lines;
         before.forEach((node, old) -> Reports.eventually(() -> assertThat(version(node))
-                .as(() -> node + " reads " + lines + ": " + node.outrider().json("/api/v1/status").path("registry"))
+                .as(() -> node + " reads " + lines + ": "
+                        + node.outrider().json("/api/v1/status").path("registry"))
                 .isNotIn(old, "")));
     }
 
@@ -52,9 +55,10 @@ final class PatternFiles {
         for (SetUp setUp : batch) {
             Patterns.listed(setUp, Patterns.ENTRIES)
                     .forEach(entry -> lines.withObjectProperty("http").putObject(entry));
-            Patterns.listed(setUp, Patterns.EXCLUDED).forEach(host -> lines.withObjectProperty("discovery")
-                    .withArrayProperty("names")
-                    .add("!" + host));
+            Patterns.listed(setUp, Patterns.EXCLUDED)
+                    .forEach(host -> lines.withObjectProperty("discovery")
+                            .withArrayProperty("names")
+                            .add("!" + host));
         }
         return lines;
     }

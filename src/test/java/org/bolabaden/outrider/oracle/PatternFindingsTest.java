@@ -47,14 +47,11 @@ class PatternFindingsTest {
     }
 
     private static SetUp setUp(boolean entry, String middleware) {
-        return new SetUp(
-                "s00001",
-                Yaml.read("""
+        return new SetUp("s00001", Yaml.read("""
                         s00001-c1: {nodes: [1], below: s00001p.example.org, routers: {s00001-r11: {rule: 'Host(`*.s00001p.example.org`)'}}}
                         s00001-c3: {nodes: [2], routers: {s00001-r31: {rule: 'Host(`%s`)', middlewares: [%s]}}}
                         s00001-listed: {entries: [%s]}
-                        """, HOST, middleware, entry ? "'*.s00001p.example.org'" : ""),
-                List.of());
+                        """, HOST, middleware, entry ? "'*.s00001p.example.org'" : ""), List.of());
     }
 
     /** A status, or the router whose container has served. */

@@ -29,8 +29,7 @@ final class PatternSetUps {
 
     private static final List<String> OLD_SPELLINGS = List.of(
             "HostRegexp(`{sub:[a-z0-9-]+}.%2$s`)",
-            "HostRegexp(`%1$s-{number:[0-9]+}.%2$s`)",
-            "HostRegexp(`%2$s`, `{sub:.+}.%2$s`)");
+            "HostRegexp(`%1$s-{number:[0-9]+}.%2$s`)", "HostRegexp(`%2$s`, `{sub:.+}.%2$s`)");
 
     private final Dice dice;
     private final Installation installation;
@@ -172,8 +171,7 @@ final class PatternSetUps {
 
         private void place(ObjectNode container, int percentWithACopy) {
             int node = dice.between(1, 3);
-            List<Integer> nodes =
-                    dice.chance(percentWithACopy) ? dice.pick(withCopies(node)) : List.<Integer>of(node);
+            List<Integer> nodes = dice.chance(percentWithACopy) ? dice.pick(withCopies(node)) : List.<Integer>of(node);
             container.set("nodes", Yaml.MAPPER.valueToTree(nodes));
         }
 

@@ -70,8 +70,8 @@ record Patterns(SetUp setUp, Visit visit) {
 
     /** Whether a router for the host is guarded and may take the request, or is disabled, or needs TLS passthrough. */
     boolean isKeptByANamedRouter() {
-        return named().anyMatch(container -> container.has("tcp")
-                || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
+        return named().anyMatch(container ->
+                container.has("tcp") || routers(container).anyMatch(router -> keeps(router) && mayTake(router)));
     }
 
     /** Whether the host's own routers may leave the request to no container: they are disabled, or take only some connections. */
@@ -84,8 +84,7 @@ record Patterns(SetUp setUp, Visit visit) {
 
     /** Whether other nodes can only pass the host's connections through. */
     boolean isPassed() {
-        return visit.tls()
-                && named().anyMatch(container -> container.has("tcp") || setUp.asksForCertificate(host()));
+        return visit.tls() && named().anyMatch(container -> container.has("tcp") || setUp.asksForCertificate(host()));
     }
 
     /** Whether the host is below a deeper domain than the router's, whose pattern is not shared. */
@@ -93,7 +92,8 @@ record Patterns(SetUp setUp, Visit visit) {
         return setUp.containers()
                 .valueStream()
                 .filter(container -> isDeeper(container, containerOf(router)) && isInside(container))
-                .anyMatch(container -> !hasEntry(container) || routers(container).anyMatch(Patterns::staysAtHome));
+                .anyMatch(
+                        container -> !hasEntry(container) || routers(container).anyMatch(Patterns::staysAtHome));
     }
 
     /**
@@ -160,7 +160,10 @@ record Patterns(SetUp setUp, Visit visit) {
 
     private static boolean isDeeper(JsonNode container, JsonNode other) {
         return other.has(BELOW)
-                && container.path(BELOW).asText().endsWith("." + other.path(BELOW).asText());
+                && container
+                        .path(BELOW)
+                        .asText()
+                        .endsWith("." + other.path(BELOW).asText());
     }
 
     /** The containers below a pattern that name the host. */

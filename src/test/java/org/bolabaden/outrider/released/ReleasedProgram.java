@@ -30,7 +30,8 @@ public final class ReleasedProgram {
                 "-XX:+UseSerialGC",
                 "-Xmx64m",
                 "-XX:TieredStopAtLevel=1",
-                // A release starts many times in a run. These spare a start two full collections and a quarter of its time.
+                // A release starts many times in a run. These spare a start two full collections and a quarter of its
+                // time.
                 "-XX:MetaspaceSize=128m",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote",

@@ -30,7 +30,9 @@ public final class EdgeNames {
 
     private static Stream<String> of(Service service) {
         return service.route()
-                .map(route -> route.link().startsWith("https:") ? Stream.of(route.host().text()) : Stream.<String>empty())
+                .map(route -> route.link().startsWith("https:")
+                        ? Stream.of(route.host().text())
+                        : Stream.<String>empty())
                 .orElseGet(() -> service.hosts().stream().map(HostPattern::text));
     }
 }

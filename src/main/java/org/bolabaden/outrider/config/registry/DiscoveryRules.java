@@ -78,7 +78,8 @@ public record DiscoveryRules(
         return patterns.isEmpty()
                 ? List.of()
                 : names.filter(name -> patterns.stream()
-                                .anyMatch(pattern -> pattern.covers(name) && !pattern.text().equals(name)))
+                                .anyMatch(pattern ->
+                                        pattern.covers(name) && !pattern.text().equals(name)))
                         .map(ClaimedHost::new)
                         .filter(ClaimedHost::isFull)
                         .distinct()

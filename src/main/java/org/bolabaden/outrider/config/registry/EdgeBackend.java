@@ -57,7 +57,8 @@ public final class EdgeBackend {
             String host,
             Optional<String> path,
             AddressTerms terms,
-            boolean login, boolean madeUp,
+            boolean login,
+            boolean madeUp,
             Optional<Check.Http> check,
             boolean detour,
             Optional<NodeMark> mark) {

@@ -289,7 +289,9 @@ public record Service(
      */
     public boolean isCalled(String text) {
         return name.value().equalsIgnoreCase(text)
-                || route.filter(own -> own.host().sample().equals(name.value()) && own.host().text().equalsIgnoreCase(text)).isPresent()
+                || route.filter(own -> own.host().sample().equals(name.value())
+                                && own.host().text().equalsIgnoreCase(text))
+                        .isPresent()
                 || (site.reach().paths().isEmpty() && aliases.stream().anyMatch(text::equalsIgnoreCase))
                 || (section == Section.HTTP
                         && site.reach().paths().isEmpty()

@@ -78,7 +78,8 @@ public final class HealthyRoutes {
     }
 
     private void combine() {
-        routes = Stream.of(healthy, updates, full).flatMap(Set::stream)
+        routes = Stream.of(healthy, updates, full)
+                .flatMap(Set::stream)
                 .filter(key -> !misrouted.contains(OfferedRoute.hostOf(key)))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -29,7 +29,10 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
                         new TlsOptionsCauses(self, state.known().offers(), now).all(),
- new UnlistedPatterns(state.known().offers(), state.files().registry().discovery()).notes(now),
+                        new UnlistedPatterns(
+                                        state.known().offers(),
+                                        state.files().registry().discovery())
+                                .notes(now),
                         UnlikeGuards.among(state.shared().routes()).map(copies -> copies.cause(now)))
                 .flatMap(Function.identity())
                 .distinct();

@@ -125,8 +125,11 @@ public final class PassedNames {
     /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
     private static Stream<String> httpsHosts(NodeOffers nodeOffers) {
         return Stream.concat(
-                nodeOffers.routes().stream().filter(TcpNames::servesHttps).map(OfferedRoute::host),
-                nodeOffers.home().stream().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::host)).map(ClaimedHost::text);
+                        nodeOffers.routes().stream()
+                                .filter(TcpNames::servesHttps)
+                                .map(OfferedRoute::host),
+                        nodeOffers.home().stream().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::host))
+                .map(ClaimedHost::text);
     }
 
     /**

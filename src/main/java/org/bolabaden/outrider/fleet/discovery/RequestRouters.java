@@ -86,7 +86,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
         return shared().filter(route -> !route.owners().containsKey(self()) || route.isGone())
-.filter(route -> !isExcepted(route, scheme))
+                .filter(route -> !isExcepted(route, scheme))
                 .flatMap(route -> route.owners().values().stream()
                         .flatMap(owner -> owner.variant(scheme).stream())
                         .map(OfferedVariant::priority)
@@ -122,7 +122,9 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
 
     private String why(Forwarding.Closed closed) {
         return state.shared().unserved().stream()
-                .filter(one -> one.requests().equals(closed) || (closed.host().isPattern() && closed.rule().startsWith(one.requests().rule())))
+                .filter(one -> one.requests().equals(closed)
+                        || (closed.host().isPattern()
+                                && closed.rule().startsWith(one.requests().rule())))
                 .map(one -> "is served by " + one.node() + " alone: " + one.reason())
                 .findFirst()
                 .orElse("is local only on another node; 'outrider discovered' there says why");

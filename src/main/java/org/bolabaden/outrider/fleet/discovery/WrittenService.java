@@ -31,7 +31,9 @@ public record WrittenService(String name, SortedSet<NodeName> nodes, SortedSet<N
         service.backends().forEach(backend -> nodes.add(backend.node()));
         SortedSet<NodeName> labelled = new TreeSet<>();
         offersByNode.forEach((node, offers) -> {
-            if (offers.routes().stream().anyMatch(route -> route.gone().isEmpty() && service.isCalled(route.host().text()))) {
+            if (offers.routes().stream()
+                    .anyMatch(route -> route.gone().isEmpty()
+                            && service.isCalled(route.host().text()))) {
                 labelled.add(node);
             }
         });

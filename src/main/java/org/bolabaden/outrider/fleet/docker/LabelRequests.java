@@ -19,7 +19,8 @@ public record LabelRequests(Set<String> texts) {
     /** Returns true if the service is made of one of them. */
     public boolean make(Service service) {
         if (service.route().isPresent()) {
-            return include(service.route().get().router(), service.route().get().host().text());
+            return include(
+                    service.route().get().router(), service.route().get().host().text());
         }
         return service.port().isEmpty()
                 ? texts.contains(PublishedService.key(

@@ -132,8 +132,7 @@ public final class OutriderLabels {
         Collection<Router> http = labelled.http().routers().values();
         Set<String> names = new HashSet<>();
         Stream.concat(http.stream(), labelled.tcp().routers().values().stream())
-                .forEach(router ->
-                        hostsOf(router).forEach(names::add));
+                .forEach(router -> hostsOf(router).forEach(names::add));
         http.stream().filter(router -> router.ruleText().isEmpty()).forEach(router -> names.add(router.shortName()));
         if (http.isEmpty()) {
             names.add(defaultRouter(container));
@@ -176,7 +175,8 @@ public final class OutriderLabels {
 
     private static Stream<String> hostsOf(Router router) {
         Rule rule = Rule.readOrGuess(router.ruleText());
-        return Stream.concat(rule.hosts().stream(), HostPatterns.in(rule).stream().map(ClaimedHost::text));
+        return Stream.concat(
+                rule.hosts().stream(), HostPatterns.in(rule).stream().map(ClaimedHost::text));
     }
 
     private static Stream<String> apexesOf(Router router) {

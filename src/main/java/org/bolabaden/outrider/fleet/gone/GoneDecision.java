@@ -100,8 +100,9 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                 lost.put(copy, new Lost(node, missing));
             }
         };
-        offers.values().stream().map(FleetCopy::claim).forEach(claim -> untold(claim, fleet.dead())
-                .ifPresent(missing -> add.accept(claim.node(), missing)));
+        offers.values().stream()
+                .map(FleetCopy::claim)
+                .forEach(claim -> untold(claim, fleet.dead()).ifPresent(missing -> add.accept(claim.node(), missing)));
         ledger.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
         return lost;
     }

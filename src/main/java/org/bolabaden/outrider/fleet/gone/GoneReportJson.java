@@ -49,7 +49,8 @@ public record GoneReportJson(
         }
 
         Stream<MissingName> read() {
-            boolean valid = host.matches("(?:[*][.])?[A-Za-z0-9][A-Za-z0-9._-]{0,252}") && port >= 0 && port <= HIGHEST_PORT;
+            boolean valid =
+                    host.matches("(?:[*][.])?[A-Za-z0-9][A-Za-z0-9._-]{0,252}") && port >= 0 && port <= HIGHEST_PORT;
             if (!valid || !isPlausible(since)) {
                 return Stream.empty();
             }

@@ -22,7 +22,8 @@ public record PeerHolderReports(
     public static final PeerHolderReports NONE = new PeerHolderReports(Map.of(), Set.of(), Set.of());
 
     /** Creates the answers of a process that has not asked for long. */
-    public PeerHolderReports(Map<NodeName, Optional<HolderReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
+    public PeerHolderReports(
+            Map<NodeName, Optional<HolderReport>> reports, Set<NodeName> answering, Set<NodeName> pending) {
         this(reports, answering, pending, false);
     }
 

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.holder.RankDecision;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
+import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
@@ -50,7 +50,8 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         StoppedClaims stopped = stopped();
         OwnOffers routes = memory.own
                 .traefik()
-                .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped).besideContainers(askedBelowPatterns());
+                .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped)
+                .besideContainers(askedBelowPatterns());
         OwnClaims own = memory.own.after(
                 routes,
                 names,

@@ -24,7 +24,10 @@ public record SiteClosure(String site, Optional<String> message, String host, St
         return new SiteClosure(
                 site.value(),
                 message,
-                service.route().map(DiscoveredRoute::host).map(ClaimedHost::text).orElse(""),
+                service.route()
+                        .map(DiscoveredRoute::host)
+                        .map(ClaimedHost::text)
+                        .orElse(""),
                 service.route().map(DiscoveredRoute::rule).orElse(""));
     }
 

@@ -84,7 +84,8 @@ public final class OutlierStage implements Stage, CauseSource {
             Supplier<Map<String, List<String>>> routers,
             Supplier<Optional<Map<String, ResponseCounts>>> routerCounts,
             Supplier<Set<ServiceName>> unlikeGuards,
-            FullCopies fullCopies, Prober prober) {}
+            FullCopies fullCopies,
+            Prober prober) {}
 
     /** Makes checks beside the schedule. */
     public interface Prober {
@@ -161,7 +162,7 @@ public final class OutlierStage implements Stage, CauseSource {
         pools.step(rotation, report.suspicions(), settings, due, now);
         lively = pools.anyIsLively(now);
         overloaded = pools.overloaded();
- inputs.fullCopies().tell(pools.fillingUp());
+        inputs.fullCopies().tell(pools.fillingUp());
         Outliers next = pools.forPlan(report, now);
         if (!next.equals(outliers)) {
             outliers = next;

@@ -32,7 +32,8 @@ final class QueueWatch {
     // A front page that takes longer than these seconds may have met a queue.
     private static final double TWINS_WAIT = 0.75;
 
-    // A node whose copy fills up at the same time has said so by then. A longer queue than those seconds cannot wait for that.
+    // A node whose copy fills up at the same time has said so by then. A longer queue than those seconds cannot wait
+    // for that.
     private static final Duration TWINS_WORD = Duration.ofSeconds(3);
     private static final double URGENT_SECONDS = 1;
 
@@ -71,7 +72,7 @@ final class QueueWatch {
     /** Forgets the evidence, because the copy shares its visitors now. */
     void interrupt(Instant now) {
         times.interrupt(now);
- suspectedSince = Optional.empty();
+        suspectedSince = Optional.empty();
         last = Optional.empty();
         allBusy = false;
         brokenSeries = 0;
@@ -96,7 +97,9 @@ final class QueueWatch {
 
     boolean wantsRace(Instant now) {
         return suspicion(now)
-                .filter(reading -> suspectedSince.filter(since -> !now.isBefore(since.plus(TWINS_WORD))).isPresent()
+                .filter(reading -> suspectedSince
+                                .filter(since -> !now.isBefore(since.plus(TWINS_WORD)))
+                                .isPresent()
                         || reading.time() >= times.low() + URGENT_SECONDS
                         || fails(reading))
                 .filter(reading -> isUndecided()
@@ -114,7 +117,8 @@ final class QueueWatch {
         allBusy = slow && race.own() <= 1.3 * race.twin();
         noRoom = allBusy || (slow && !hasRoom(race));
         if (race.isLost() && !noRoom) {
-            boolean refuses = race.isRefused() && times.latest().filter(QueueWatch::fails).isPresent();
+            boolean refuses =
+                    race.isRefused() && times.latest().filter(QueueWatch::fails).isPresent();
             pause = losses == 0 ? FIRST_PAUSE : longerPause();
             losses = refuses ? MOST_LOSSES : losses + 1;
         } else {
@@ -129,7 +133,8 @@ final class QueueWatch {
         }
         last = Optional.of(race);
         racedAt = now;
-        timeAtRace = Math.max(0.9 * timeAtRace, times.latest().map(RisingTimes.Reading::time).orElse(0.0));
+        timeAtRace = Math.max(
+                0.9 * timeAtRace, times.latest().map(RisingTimes.Reading::time).orElse(0.0));
     }
 
     private Duration longerPause() {

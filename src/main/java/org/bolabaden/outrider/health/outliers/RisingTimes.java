@@ -20,7 +20,8 @@ final class RisingTimes {
     private static final double FALL_MEMORY = 300;
     private static final double LOW_MEMORY = 600;
     private static final double LEAST_RISE = 1;
-    // How well four, five and more readings must fit a straight line, as the square of their correlation with the clock.
+    // How well four, five and more readings must fit a straight line, as the square of their correlation with the
+    // clock.
     private static final List<Double> STRAIGHTNESS = List.of(0.985, 0.95, 0.9);
 
     private final List<Reading> readings = new ArrayList<>();

@@ -66,7 +66,7 @@ final class SteeredPool {
      * @param haproxy HAProxy's latest counters
      * @param canShare true if the pool's container with Traefik's labels on this node can share its visitors
      * @param twinsFillUp true if the nodes of all other copies report that theirs fills up
- */
+     */
     record Facts(
             Twins twins,
             Map<BackendId, Suspicion> suspicions,
@@ -74,7 +74,8 @@ final class SteeredPool {
             Map<BackendId, ResponseCounts> haproxy,
             WeightController.Rules rules,
             boolean localFirst,
-            boolean canShare, boolean twinsFillUp) {
+            boolean canShare,
+            boolean twinsFillUp) {
         boolean hasLabels() {
             return twins.service().route().isPresent();
         }
@@ -180,14 +181,18 @@ final class SteeredPool {
                 .allMatch(backend -> backend.url().isEmpty()
                         && backend.weight().equals(service.backends().getFirst().weight()));
         boolean apart = isCountedApart(now) || facts.twins().ids().stream().anyMatch(facts.suspicions()::containsKey);
-        return behindTraefik && facts.rules().slowFloor().isPresent() && alike && !apart && !service.site().sticky()
+        return behindTraefik
+                        && facts.rules().slowFloor().isPresent()
+                        && alike
+                        && !apart
+                        && !service.site().sticky()
                 ? Spread.BY_LOAD_TOGETHER
                 : Spread.BY_WEIGHT;
     }
 
     private LocalQueue watchQueue(Facts facts, List<Backend> weighed, Outcomes own, Instant now) {
         wantsRace = false;
- fillsUp = false;
+        fillsUp = false;
         if (!behindTraefik || facts.rules().slowFloor().isEmpty()) {
             return LocalQueue.UNWATCHED.with(spread(facts, now));
         }
@@ -212,11 +217,11 @@ final class SteeredPool {
     }
 
     /** Returns true if this node's copy has no room for another node's visitors. */
- boolean fillsUp() {
- return fillsUp || isShared();
- }
+    boolean fillsUp() {
+        return fillsUp || isShared();
+    }
 
- void take(PageRace race, Instant now) {
+    void take(PageRace race, Instant now) {
         queue.take(race, now);
     }
 

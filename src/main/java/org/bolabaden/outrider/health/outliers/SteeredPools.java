@@ -80,7 +80,8 @@ public final class SteeredPools {
                                 counts.orElse(Map.of()),
                                 inputs.keepsWeights().test(service) ? FIXED : rules,
                                 settings.pool().localFirst(),
-                                rotation.canShare(service), twinsFillUp(twins)),
+                                rotation.canShare(service),
+                                twinsFillUp(twins)),
                         now);
                 if (pool.wantsRace()) {
                     races.computeIfAbsent(service, _ -> PageRace.run(twins, inputs.prober(), raceNumber++));
@@ -91,9 +92,12 @@ public final class SteeredPools {
     }
 
     private boolean twinsFillUp(Twins twins) {
-        List<Backend> others = twins.up().stream().filter(backend -> !backend.local()).toList();
+        List<Backend> others =
+                twins.up().stream().filter(backend -> !backend.local()).toList();
         return !others.isEmpty()
-                && others.stream().allMatch(backend -> inputs.fullCopies().isFull(backend.node(), twins.service().name()));
+                && others.stream()
+                        .allMatch(backend -> inputs.fullCopies()
+                                .isFull(backend.node(), twins.service().name()));
     }
 
     /** Returns the services whose copy on this node has no room for another node's visitors. */

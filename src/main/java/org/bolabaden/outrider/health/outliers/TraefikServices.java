@@ -80,7 +80,8 @@ final class TraefikServices {
     private Optional<Set<BackendId>> sharing(Rotation.Members service, boolean second) {
         return service.service()
                 .route()
-                .map(route -> second ? route.variants().getLast() : route.variants().getFirst())
+                .map(route ->
+                        second ? route.variants().getLast() : route.variants().getFirst())
                 .filter(variant -> variant.hopKind() == RouteVariant.HopKind.HEADERS)
                 .map(_ -> members(service).map(Backend::id).collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());

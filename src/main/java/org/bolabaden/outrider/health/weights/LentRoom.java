@@ -44,8 +44,8 @@ final class LentRoom {
             unloaded = Math.min(unloaded, batch.seconds() / (double) batch.responses());
             batch = ResponseTimes.NONE;
         }
-        double ahead = Math.max(0, server.queue().beyond(0))
-                / Math.max(server.queue().rate(), 2);
+        double ahead =
+                Math.max(0, server.queue().beyond(0)) / Math.max(server.queue().rate(), 2);
         double time = Math.max(server.times().isKnown() ? server.times().mean() : 0, ahead);
         boolean passing = time < 0.95 * earlierTime;
         double fall = time > 1.1 * earlierTime ? 2 * FALL : FALL;

@@ -57,7 +57,8 @@ final class LocalPreference {
             return shares;
         }
         if (watched) {
-            // A copy that was busy from its first visitor on has never shown its time without a queue. The others show it now.
+            // A copy that was busy from its first visitor on has never shown its time without a queue. The others show
+            // it now.
             workers = Math.clamp(fullRate * load.unloaded(), 1, workers);
         }
         double open = load.rate() * load.time();

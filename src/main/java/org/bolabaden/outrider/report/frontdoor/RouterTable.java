@@ -127,7 +127,8 @@ final class RouterTable {
     private static boolean hasByPattern(Entry entry, ServedName name) {
         return name.route()
                 .filter(route -> entry.router.isOwn()
-                        ? route.host().isPattern() && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
+                        ? route.host().isPattern()
+                                && entry.router.service().matches(Pattern.quote(name.service()) + "[:@].*")
                         : entry.patterns.contains(ClaimedHost.below(route.host().domain()))
                                 && HostPatterns.restricted(entry.rule, route.host())
                                         .map(Rule::text)

@@ -25,7 +25,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param entryPoints the entry points for visitors; empty if they are unknown
  * @param route what the labels claim; empty for a name of services.yaml
  */
-record ServedName(String service, String host, String path, boolean written, Set<String> entryPoints, Optional<Claimed> route) {
+record ServedName(
+        String service, String host, String path, boolean written, Set<String> entryPoints, Optional<Claimed> route) {
 
     /** The requests that labels claim. */
     record Claimed(ClaimedHost host, String rule) {}
@@ -68,7 +69,9 @@ record ServedName(String service, String host, String path, boolean written, Set
         return plan.services().values().stream()
                 .filter(planned -> planned.service().section() == Section.HTTP)
                 .flatMap(planned -> of(planned.service(), settings.traefik()))
-                .filter(name -> name.shown().equals(name.host())).map(ServedName::host).filter(host -> NameSet.isName(host) && host.contains("."))
+                .filter(name -> name.shown().equals(name.host()))
+                .map(ServedName::host)
+                .filter(host -> NameSet.isName(host) && host.contains("."))
                 .filter(host -> kept.stream().noneMatch(record -> EdgeView.leadsHere(record, host)))
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -82,7 +85,8 @@ record ServedName(String service, String host, String path, boolean written, Set
                     route.askedName(),
                     route.path(),
                     false,
-                    both(route.here().secure(), route.here().plain()), Optional.of(new Claimed(route.host(), route.rule()))));
+                    both(route.here().secure(), route.here().plain()),
+                    Optional.of(new Claimed(route.host(), route.rule()))));
         }
         String path = service.site().reach().paths().stream().findFirst().orElse("/");
         return service.hosts().stream()
@@ -94,8 +98,6 @@ record ServedName(String service, String host, String path, boolean written, Set
                         true,
                         both(settings.httpsEntryPoint(), settings.httpEntryPoint())));
     }
-
-    
 
     private static Set<String> both(Optional<String> one, Optional<String> other) {
         return Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());

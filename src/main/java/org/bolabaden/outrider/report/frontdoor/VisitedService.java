@@ -61,7 +61,8 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
                 byHost.getOrDefault(own.host().text(), List.of()).stream()
                         .flatMap(other -> other.route().stream())
                         .map(DiscoveredRoute::rule),
-                own.askedName(), own.path());
+                own.askedName(),
+                own.path());
     }
 
     /** Returns true if a check of the user's asks for a page every few seconds, so that the evidence does not age. */
@@ -127,17 +128,20 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
     }
 
     /** Returns true if Outrider's requests have a made-up name, which the application may refuse. */
- boolean isPattern() {
- return service.route().filter(route -> route.host().isPattern()).isPresent();
- }
+    boolean isPattern() {
+        return service.route().filter(route -> route.host().isPattern()).isPresent();
+    }
 
- String name() {
+    String name() {
         return service.name().value();
     }
 
     /** Returns the service's hosts, without those that only redirect. */
     Stream<String> hosts() {
-        return service.route().map(route -> Stream.of(route.askedName())).orElseGet(() -> ServiceHosts.of(service)).filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
+        return service.route()
+                .map(route -> Stream.of(route.askedName()))
+                .orElseGet(() -> ServiceHosts.of(service))
+                .filter(host -> service.site().changes().formerHosts().noneMatch(host::equalsIgnoreCase));
     }
 
     /** Returns the way with its request. Where no check asks for a page, a healthy application may refuse that request. */
@@ -156,7 +160,9 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
         return way.asking(request)
                 .endingAt(new Application("", List.of(), List.of(), frontPage))
                 .servedBy(first)
-                .with(Way.Trait.UNSURE, http2 || isPattern() || pageOf(first.check()).isEmpty())
+                .with(
+                        Way.Trait.UNSURE,
+                        http2 || isPattern() || pageOf(first.check()).isEmpty())
 
                 // Visitors who come by a tunnel have the same address as this request, and so share its rate limit.
                 .with(Way.Trait.ONLY_IN_DOUBT, service.site().access().rate().isPresent())

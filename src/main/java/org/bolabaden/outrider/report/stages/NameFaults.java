@@ -239,7 +239,8 @@ final class NameFaults {
                         .filter(service -> service.route()
                                 .filter(route -> route.askedName().equals(fault.host()))
                                 .isPresent());
-        return Stream.of(servicesByHost().getOrDefault(fault.host(), List.of()).stream(), atPort, byPattern).flatMap(Function.identity())
+        return Stream.of(servicesByHost().getOrDefault(fault.host(), List.of()).stream(), atPort, byPattern)
+                .flatMap(Function.identity())
                 .filter(service ->
                         fault.service().map(service.name().value()::equals).orElse(true))
                 .toList();

@@ -81,7 +81,8 @@ final class RouterServices {
     /** A router that also takes hosts which are no services counts for none. */
     private Stream<ClaimedHost> hosts(Rule rule) {
         List<ClaimedHost> patterns = HostPatterns.in(rule);
-        if (rule.takesUnnamedHosts() && (patterns.isEmpty() || !patterns.stream().allMatch(rules::hasEntry))) {
+        if (rule.takesUnnamedHosts()
+                && (patterns.isEmpty() || !patterns.stream().allMatch(rules::hasEntry))) {
             return Stream.empty();
         }
         Stream<String> names = Stream.concat(

@@ -43,7 +43,8 @@ public final class VisitorSteps {
     }
 
     private boolean concerns(Facts.OfName fault) {
-        if (!fault.name().host().equalsIgnoreCase(host) && !isOfItsPattern(fault.name().host())) {
+        if (!fault.name().host().equalsIgnoreCase(host)
+                && !isOfItsPattern(fault.name().host())) {
             return false;
         }
         if (destination.isEmpty()) {
@@ -246,7 +247,8 @@ public final class VisitorSteps {
     private boolean isOfItsPattern(String faulty) {
         return destination
                 .flatMap(to -> to.service().route())
-                .filter(route -> route.host().text().equals(faulty) || route.askedName().equals(faulty))
+                .filter(route ->
+                        route.host().text().equals(faulty) || route.askedName().equals(faulty))
                 .isPresent();
     }
 }

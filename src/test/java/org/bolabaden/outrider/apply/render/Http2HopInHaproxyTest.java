@@ -151,7 +151,9 @@ class Http2HopInHaproxyTest {
                 List.of(new HopModel.Backend(NODE, true, true, "roundrobin", "", PATIENCE_MILLIS, List.of(server))),
                 List.of(),
                 List.of(),
-                List.of(), List.of(), TurnsModel.NONE,
+                List.of(),
+                List.of(),
+                TurnsModel.NONE,
                 List.of());
         closedLater(HaproxyProcess.of(version)
                 .section(RenderedHop.of(hop, directory), List.of())

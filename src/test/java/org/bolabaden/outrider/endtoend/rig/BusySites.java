@@ -52,7 +52,8 @@ public final class BusySites {
                     200,
                     Map.of(),
                     "container=%s\nnode=%s\nx-real-ip=%s\nx-outrider-hop=%s\n"
-                            .formatted(site, node.name(), request.header("x-real-ip"), request.header("x-outrider-hop")));
+                            .formatted(
+                                    site, node.name(), request.header("x-real-ip"), request.header("x-outrider-hop")));
         });
         return port;
     }

@@ -52,12 +52,13 @@ class BusyCopyIT {
 
             Regulars peak = new Regulars(8, () -> visit(fleet));
             try {
-                eventually(() -> assertThat(peak.latest(20))
-                        .containsOnly(served("alder", "1"), served("birch", "1")));
+                eventually(() -> assertThat(peak.latest(20)).containsOnly(served("alder", "1"), served("birch", "1")));
                 assertThat(Stream.generate(() -> fleet.visitor(Source.CDN).ask(alder, SHOP))
                                 .limit(6))
                         .allMatch(answer -> answer.status() == 403);
-                assertThat(alder.outrider().json("/api/v1/services/shop.example.org").toString())
+                assertThat(alder.outrider()
+                                .json("/api/v1/services/shop.example.org")
+                                .toString())
                         .contains("the local backend could not keep up");
             } finally {
                 peak.finish();

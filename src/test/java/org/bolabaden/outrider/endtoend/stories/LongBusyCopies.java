@@ -191,7 +191,8 @@ class LongBusyCopies {
 
         got.forEach(Got::tookNoHop);
         assertThat(got.get(0).failed() + got.get(1).failed())
-                .isLessThanOrEqualTo(Math.round(1.02 * (double) (got.get(2).failed() + got.get(3).failed())));
+                .isLessThanOrEqualTo(Math.round(
+                        1.02 * (double) (got.get(2).failed() + got.get(3).failed())));
     }
 
     @Test

@@ -53,7 +53,8 @@ class WildcardHostsIT {
             List.of(PREVIEW, "https://ann.of404.example.org/", "https://ann.of502.example.org/");
 
     /** How often an application has refused a name, by the status that it answers for unknown ones. */
-    private static final Map<Integer, AtomicInteger> REFUSALS = Map.of(404, new AtomicInteger(), 502, new AtomicInteger());
+    private static final Map<Integer, AtomicInteger> REFUSALS =
+            Map.of(404, new AtomicInteger(), 502, new AtomicInteger());
 
     @TempDir
     static Path directory;
@@ -145,9 +146,10 @@ class WildcardHostsIT {
     private static void visitUntilAllIsWell() {
         eventually(() -> {
             fleet.nodes().forEach(node -> KNOWN.forEach(url -> ask(node, url)));
-            fleet.nodes().forEach(node -> assertThat(Reports.headline(node))
-                    .as(() -> node + ": " + Reports.overview(node))
-                    .isEqualTo("All is well"));
+            fleet.nodes()
+                    .forEach(node -> assertThat(Reports.headline(node))
+                            .as(() -> node + ": " + Reports.overview(node))
+                            .isEqualTo("All is well"));
         });
     }
 
@@ -186,7 +188,9 @@ class WildcardHostsIT {
     private static String statusForABrowser(FleetNode node, String url) {
         String curl = "curl -sS -m 20 --noproxy * -o /dev/null -w %%{http_code} --cacert %s --connect-to ::%s: %s"
                 .formatted(authority.root(), node.publicAddress(), url);
-        return Commands.on(fleet, Fleet.VISITORS, List.of(curl.split(" "))).text().strip();
+        return Commands.on(fleet, Fleet.VISITORS, List.of(curl.split(" ")))
+                .text()
+                .strip();
     }
 
     @Test
@@ -195,9 +199,10 @@ class WildcardHostsIT {
         try (VerdictLog atAlder = new VerdictLog(alder);
                 VerdictLog atBirch = new VerdictLog(birch)) {
             for (int status : REFUSALS.keySet()) {
-                fleet.nodes().forEach(node -> assertThat(ask(node, "https://bob.of%d.example.org/".formatted(status)))
-                        .returns(status, Answer::status)
-                        .returns("no such tenant", Answer::body));
+                fleet.nodes()
+                        .forEach(node -> assertThat(ask(node, "https://bob.of%d.example.org/".formatted(status)))
+                                .returns(status, Answer::status)
+                                .returns("no such tenant", Answer::body));
             }
             awaitCounted(visit("early", 20));
             Map<String, Object> before = footprint();
@@ -231,7 +236,8 @@ class WildcardHostsIT {
     private static double counted() {
         return fleet.nodes().stream()
                 .flatMap(WildcardHostsIT::metrics)
-                .filter(line -> line.matches("outrider_service_requests_total\\{.*\"wildcard\\.apps\\.example\\.org\".*"))
+                .filter(line ->
+                        line.matches("outrider_service_requests_total\\{.*\"wildcard\\.apps\\.example\\.org\".*"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
     }
@@ -277,7 +283,8 @@ class WildcardHostsIT {
                 .contains("closed for visitors");
 
         for (FleetNode node : fleet.nodes()) {
-            eventually(() -> assertThat(ask(node, PREVIEW).toString()).startsWith("503").contains("Back at two"));
+            eventually(() ->
+                    assertThat(ask(node, PREVIEW).toString()).startsWith("503").contains("Back at two"));
             assertThat(ask(node, url("shop")).container()).isEqualTo("shop");
             assertThat(ask(node, "https://ann.of404.example.org/").status()).isEqualTo(200);
         }

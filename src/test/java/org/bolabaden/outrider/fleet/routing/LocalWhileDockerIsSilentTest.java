@@ -47,6 +47,7 @@ class LocalWhileDockerIsSilentTest {
     }
 
     private static Stream<String> shared(Routing decided) {
-        return decided.report().offers().orElseThrow().routes().stream().map(one -> one.host().text());
+        return decided.report().offers().orElseThrow().routes().stream()
+                .map(one -> one.host().text());
     }
 }

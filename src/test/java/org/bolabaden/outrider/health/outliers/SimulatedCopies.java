@@ -98,7 +98,9 @@ final class SimulatedCopies {
             }
         }
         if (setup != Setup.WITHOUT_SHARING) {
-            nodes.forEach(node -> node.tick(tick, nodes.stream().filter(other -> !other.equals(node)).allMatch(SimulatedNode::fillsUp),
+            nodes.forEach(node -> node.tick(
+                    tick,
+                    nodes.stream().filter(other -> !other.equals(node)).allMatch(SimulatedNode::fillsUp),
                     asked -> setup == Setup.CACHED_FRONT_PAGE
                             ? 0.005
                             : nodes.get(asked).serve(now, frontPage.applyAsDouble(chance)) - now));

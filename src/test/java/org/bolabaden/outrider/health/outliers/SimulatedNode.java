@@ -66,10 +66,10 @@ final class SimulatedNode {
     }
 
     boolean fillsUp() {
- return pool.fillsUp();
- }
+        return pool.fillsUp();
+    }
 
- boolean shares() {
+    boolean shares() {
         return inFile.localShares().isPresent();
     }
 

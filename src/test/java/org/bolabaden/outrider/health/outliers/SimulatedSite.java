@@ -74,7 +74,8 @@ final class SimulatedSite {
                         Map.of(),
                         new WeightController.Rules(Optional.empty(), true),
                         true,
-                        false, false),
+                        false,
+                        false),
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {

@@ -243,7 +243,8 @@ final class HostOutrider {
                         part(NodeReport::ages),
                         part(NodeReport::gone),
                         those(Boolean.FALSE::equals))
-                .with(new PeerHolderReports(part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
+                .with(new PeerHolderReports(
+                                part(NodeReport::holders), those(Boolean.TRUE::equals), those(Objects::isNull))
                         .overdue(fleet.planted != HolderFault.WAITS_WITHOUT_END
                                 && !fleet.now.isBefore(started.plus(HolderLedger.LONGEST_WAIT))));
     }

@@ -104,7 +104,8 @@ final class SimulatedOutputs {
         // A check cannot tell which of the owner's containers has answered.
         DiscoveredRoute route = service.route().get();
         boolean answered = owner.labels().http().routers().values().stream()
-                .anyMatch(router -> router.rule().orElseThrow().answer(route.askedName(), route.path()) == Rule.Answer.YES);
+                .anyMatch(router ->
+                        router.rule().orElseThrow().answer(route.askedName(), route.path()) == Rule.Answer.YES);
         return answered ? BackendVerdict.Status.UP : BackendVerdict.Status.ABSENT;
     }
 

@@ -30,7 +30,8 @@ record OrderAttempt(NameSet names, OrderDesk desk, FleetCertificates fleet, Orde
      * @param http the answers to HTTP-01; empty for a wildcard
      * @param texts the TXT records at the provider; empty without {@code dns:}
      */
-    Optional<Validation> begin(Optional<HttpAnswers> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
+    Optional<Validation> begin(
+            Optional<HttpAnswers> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
             throws InterruptedException {
         Optional<FailedOrder> refusal = desk.book().report().historyOf(names).refusal();
         boolean refusedByDns = refusal.filter(FailedOrder::isByDns).isPresent();

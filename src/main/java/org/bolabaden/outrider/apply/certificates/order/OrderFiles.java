@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The files for ordering in the state directory: the key of this node's ACME account, its {@link OrderReport}, and its TXT records. */
 final class OrderFiles {
     private static final StateFile<OrderReportJson> ORDERS = StateFile.of(OrderReportJson.class, "orders");
-    private static final StateFile<ChallengeTxtRecordsJson> TEXTS = StateFile.of(ChallengeTxtRecordsJson.class, "TXT records");
+    private static final StateFile<ChallengeTxtRecordsJson> TEXTS =
+            StateFile.of(ChallengeTxtRecordsJson.class, "TXT records");
 
     private final Path directory;
     private final Path account;

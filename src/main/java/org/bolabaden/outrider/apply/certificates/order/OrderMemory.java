@@ -85,7 +85,9 @@ final class OrderMemory {
         Optional<Instant> lost = failure.kind() == OrderException.Kind.LOST ? Optional.of(now) : Optional.empty();
         FailedOrder refusal = FailedOrder.after(refusal(names), node, failure, now);
         stuck.remove(names);
-        add(names, new IssueHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
+        add(
+                names,
+                new IssueHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
     }
 
     /** Returns true if DNS-01 does not work for these names. A provider's single failure may be an accident. */

@@ -83,7 +83,8 @@ final class HopBackends {
     }
 
     private static DesiredState.Pool pool(ServicePlan plan, SharePool pool, ActualState actual) {
-        return present(pool.servers().stream().map(one -> server(plan, pool.name(), one.target(), one.share())), actual);
+        return present(
+                pool.servers().stream().map(one -> server(plan, pool.name(), one.target(), one.share())), actual);
     }
 
     private static DesiredState.Pool present(Stream<DesiredState.Server> all, ActualState actual) {

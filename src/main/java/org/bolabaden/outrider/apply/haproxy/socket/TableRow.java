@@ -48,7 +48,8 @@ public final class TableRow {
      * @param separator between cells; those of CSV may be quoted and hold commas
      * @throws UnreadableReplyException when it is another text, or lacks one of these columns
      */
-    public static TableRow before(List<String> table, char separator, String... needed) throws UnreadableReplyException {
+    public static TableRow before(List<String> table, char separator, String... needed)
+            throws UnreadableReplyException {
         TableRow row = new TableRow(table, separator);
         if (row.next() && row.row.startsWith("# ")) {
             row.columns =

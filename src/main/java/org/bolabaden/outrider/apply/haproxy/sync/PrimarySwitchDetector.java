@@ -29,7 +29,8 @@ public final class PrimarySwitchDetector {
      * @param news true if the ready server differs from the last one reported; false if a worker had only started with
      *     an older file
      */
-    public record Switch(ServiceName service, Optional<String> from, Optional<String> to, Set<ServerRef> left, boolean news) {
+    public record Switch(
+            ServiceName service, Optional<String> from, Optional<String> to, Set<ServerRef> left, boolean news) {
         public Switch {
             left = Set.copyOf(left);
         }

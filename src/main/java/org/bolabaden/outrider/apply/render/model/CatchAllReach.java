@@ -45,16 +45,17 @@ record CatchAllReach(boolean any, String except) {
 
     private static Stream<String> discoveredWithOptions(Plan plan, EntryPointTls at) {
         return Stream.concat(
-                plan.services().values().stream()
-                        .flatMap(one -> one.service().route().stream())
-                        .filter(route -> route.variants().stream()
-                                .anyMatch(variant -> variant.scheme() == EdgeScheme.HTTPS
-                                        && !variant.tlsOptions()
-                                                .orElse(at.options())
-                                                .equals(TlsOptions.DEFAULT)))
-                        .map(DiscoveredRoute::host),
-                plan.forwarding().closed().stream()
-                        .filter(one -> one.tlsOptions().isPresent())
-                        .map(Forwarding.Closed::host)).map(ClaimedHost::text);
+                        plan.services().values().stream()
+                                .flatMap(one -> one.service().route().stream())
+                                .filter(route -> route.variants().stream()
+                                        .anyMatch(variant -> variant.scheme() == EdgeScheme.HTTPS
+                                                && !variant.tlsOptions()
+                                                        .orElse(at.options())
+                                                        .equals(TlsOptions.DEFAULT)))
+                                .map(DiscoveredRoute::host),
+                        plan.forwarding().closed().stream()
+                                .filter(one -> one.tlsOptions().isPresent())
+                                .map(Forwarding.Closed::host))
+                .map(ClaimedHost::text);
     }
 }

@@ -146,7 +146,8 @@ final class EdgeRouters {
                         || (isOutOfTurn(plan) && others.isEmpty())
                 ? Optional.empty()
                 : forwarding.listener();
-        // HAProxy is asked by HTTP/1.1 for every route. On one connection by HTTP/2, an unread upload would stop all visitors.
+        // HAProxy is asked by HTTP/1.1 for every route. On one connection by HTTP/2, an unread upload would stop all
+        // visitors.
         List<EdgeRouter.Place> places = listener.map(
                         own -> List.of(new EdgeRouter.Place(own.url().toString(), 1, "")))
                 .orElseGet(() -> places(others, route, variant));

@@ -204,7 +204,7 @@ final class HopModels {
     }
 
     private static List<HopModel.Refusal> refusals(Plan plan, NodeSettings.Traefik settings, TraefikRouters routers) {
- Forwarding forwarding = plan.forwarding();
+        Forwarding forwarding = plan.forwarding();
         boolean byRouter = routers.checksTlsOptionsByRouter(settings);
         return Stream.concat(forwarding.closed().stream(), withheld(plan))
                 .flatMap(closed -> EdgeEntryPoint.of(closed.scheme(), forwarding.here(), settings)
@@ -217,13 +217,15 @@ final class HopModels {
     private static Stream<Forwarding.Closed> withheld(Plan plan) {
         return plan.services().values().stream()
                 .filter(one -> one.service().route().isPresent()
-                        && (EdgeRouters.isPassedOver(one) || plan.closed().containsKey(one.service().name())))
+                        && (EdgeRouters.isPassedOver(one)
+                                || plan.closed().containsKey(one.service().name())))
                 .flatMap(one -> withheld(one.service().route().orElseThrow()));
     }
 
     private static Stream<Forwarding.Closed> withheld(DiscoveredRoute route) {
         return route.variants().stream()
-                .filter(variant -> variant.above().isPresent() && !variant.withheld().isEmpty())
+                .filter(variant ->
+                        variant.above().isPresent() && !variant.withheld().isEmpty())
                 .map(variant -> new Forwarding.Closed(
                         route.host(),
                         route.rule() + " && (" + String.join(" || ", variant.withheld()) + ")",
@@ -241,7 +243,8 @@ final class HopModels {
     private static HopModel.Refusal refusal(
             Forwarding.Closed closed, EdgeEntryPoint entryPoint, boolean byRouter, RuleForms forms) {
         Optional<RuleForms.OfRoute> tls = byRouter
-                ? closed.tlsOptions().map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
+                ? closed.tlsOptions()
+                        .map(options -> forms.ofRefusal(closed.host().text(), options, entryPoint))
                 : Optional.empty();
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);
@@ -252,7 +255,8 @@ final class HopModels {
                         : closed.rule()
                                 .replace(
                                         "Host(`" + closed.host() + "`)",
-                                        "HostRegexp(`(?i)^" + Quoting.regex(closed.host().text()) + "[.]?$`)"),
+                                        "HostRegexp(`(?i)^"
+                                                + Quoting.regex(closed.host().text()) + "[.]?$`)"),
                 closed.priority(),
                 entryPoint.entryPoint(),
                 entryPoint.tls() || (byRouter && closed.scheme() == EdgeScheme.HTTPS),

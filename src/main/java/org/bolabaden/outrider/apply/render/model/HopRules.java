@@ -130,7 +130,8 @@ public record HopRules(
         String named = !host().isEmpty()
                 ? header(Hops.FOR, host())
                 : hosts.stream()
-                        .map(ClaimedHost::new).map(one -> (one.isPattern() ? ".+[.]" : "") + Quoting.regex(one.domain()))
+                        .map(ClaimedHost::new)
+                        .map(one -> (one.isPattern() ? ".+[.]" : "") + Quoting.regex(one.domain()))
                         .collect(Collectors.joining("|", "HeaderRegexp(`" + Hops.FOR + "`, `^(", ")$`)"));
         return "(" + named + " || !HeaderRegexp(`" + Hops.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");

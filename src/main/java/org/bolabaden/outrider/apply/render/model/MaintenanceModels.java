@@ -76,7 +76,7 @@ record MaintenanceModels(
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
             ClaimedHost host = new ClaimedHost(closure.host());
- return HostName.isValid(host.domain()) && OfferLimits.isRule(closure.rule(), host)
+            return HostName.isValid(host.domain()) && OfferLimits.isRule(closure.rule(), host)
                     ? Stream.of(EdgeScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
                     : Stream.empty();
         }
@@ -89,14 +89,16 @@ record MaintenanceModels(
     }
 
     private Optional<Entrance> ofLabels(DiscoveredRoute route, RouteVariant variant) {
-        String rule =
-                narrowed(route.rule(), Stream.concat(
+        String rule = narrowed(
+                route.rule(),
+                Stream.concat(
                         openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
                         route.host().isPattern() ? variant.except().stream() : Stream.empty()));
         return EdgeEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     RuleForms.OfRoute tls = beside.forms()
-                            .ofRoute(route.host(),
+                            .ofRoute(
+                                    route.host(),
                                     variant,
                                     at,
                                     variant.edges().isEmpty(),
@@ -112,7 +114,13 @@ record MaintenanceModels(
     private Optional<Entrance> ofRemoved(SiteClosure closure, EdgeScheme scheme) {
         String rule = narrowed(
                 closure.rule(),
-                Stream.concat(openAbove(closure.host(), closure.rule(), scheme, closure.rule().length()), wantedBelow(new ClaimedHost(closure.host()))));
+                Stream.concat(
+                        openAbove(
+                                closure.host(),
+                                closure.rule(),
+                                scheme,
+                                closure.rule().length()),
+                        wantedBelow(new ClaimedHost(closure.host()))));
         boolean secure = scheme == EdgeScheme.HTTPS;
         String unnamed = secure ? UnnamedHosts.write(rule, UnnamedHosts.placeholder(TlsOptions.DEFAULT)) : rule;
         return EdgeEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
@@ -154,7 +162,8 @@ record MaintenanceModels(
     /** Returns the rules of the host's other applications that rank above a closed one. */
     private Stream<String> openAbove(String host, String rule, EdgeScheme scheme, int priority) {
         Stream<String> labelled = open().flatMap(service -> service.route().stream())
-                .filter(other -> new ClaimedHost(host).covers(other.host().text()) && !other.rule().equals(rule))
+                .filter(other -> new ClaimedHost(host).covers(other.host().text())
+                        && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
                 .map(DiscoveredRoute::rule);

@@ -33,7 +33,8 @@ public record RuleForm(String placeholder, String resolver, boolean dotted, Stri
 
     /** Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of Traefik 3. */
     public boolean changes(String rule) {
-        return !wildcard.isEmpty() || ((dotted || !placeholder.isEmpty()) && !UnnamedHosts.in(rule).isEmpty());
+        return !wildcard.isEmpty()
+                || ((dotted || !placeholder.isEmpty()) && !UnnamedHosts.in(rule).isEmpty());
     }
 
     /** Returns the rule to write. It is free text, so a template must quote it. */
@@ -54,7 +55,8 @@ public record RuleForm(String placeholder, String resolver, boolean dotted, Stri
         if (resolver.isEmpty() || !changes(rule)) {
             return "";
         }
-        List<String> hosts = (wildcard.isEmpty() ? UnnamedHosts.in(rule) : List.of(wildcard)).stream().map(Quoting::yaml).toList();
+        List<String> hosts = (wildcard.isEmpty() ? UnnamedHosts.in(rule) : List.of(wildcard))
+                .stream().map(Quoting::yaml).toList();
         String others = hosts.size() > 1 ? ", sans: " + hosts.subList(1, hosts.size()) : "";
         return ", domains: [{main: " + hosts.getFirst() + others + "}]";
     }

@@ -74,25 +74,30 @@ public final class RuleForms {
      * @param resolver that of watcher.yaml
      */
     OfRoute ofRoute(
-            ClaimedHost host, RouteVariant variant, EdgeEntryPoint entryPoint, boolean onlyHere, Optional<String> resolver) {
+            ClaimedHost host,
+            RouteVariant variant,
+            EdgeEntryPoint entryPoint,
+            boolean onlyHere,
+            Optional<String> resolver) {
         return host.isPattern() && variant.scheme() == EdgeScheme.HTTPS
                 ? ofPattern(host, variant, entryPoint, resolver)
                 : ofName(host.text(), variant, entryPoint, onlyHere, resolver);
     }
 
     /** A resolver is told the pattern's wildcard, or it would order the placeholder. */
-    private OfRoute ofPattern(ClaimedHost pattern, RouteVariant variant, EdgeEntryPoint entryPoint, Optional<String> resolver) {
- boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
-        Optional<EntryPointTls> inherited =
-                tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
-        String orders = inherited
-                .map(tls -> tls.understood() ? tls.resolver() : "")
-                .orElse(own ? resolver.orElse("") : "");
+    private OfRoute ofPattern(
+            ClaimedHost pattern, RouteVariant variant, EdgeEntryPoint entryPoint, Optional<String> resolver) {
+        boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
+        Optional<EntryPointTls> inherited = tlsAt(entryPoint.entryPoint()).filter(_ -> !own);
+        String orders =
+                inherited.map(tls -> tls.understood() ? tls.resolver() : "").orElse(own ? resolver.orElse("") : "");
         if (!own && orders.isEmpty()) {
             return new OfRoute(false, "", RuleForm.ofWildcard(pattern, INHERITED, ""));
         }
-        String options = variant.tlsOptions().or(() -> inherited.map(EntryPointTls::options)).orElse(TlsOptions.DEFAULT);
- return new OfRoute(own, written(options), RuleForm.ofWildcard(pattern, placeholder(options), orders));
+        String options = variant.tlsOptions()
+                .or(() -> inherited.map(EntryPointTls::options))
+                .orElse(TlsOptions.DEFAULT);
+        return new OfRoute(own, written(options), RuleForm.ofWildcard(pattern, placeholder(options), orders));
     }
 
     private OfRoute ofName(

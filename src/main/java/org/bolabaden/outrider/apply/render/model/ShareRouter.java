@@ -42,7 +42,8 @@ public record ShareRouter(int priority, String to, List<String> urls) {
         List<ServerPlan> twins = serving.stream()
                 .filter(server -> variant.edges().containsKey(server.backend().node()))
                 .toList();
-        if (twins.isEmpty() || serving.stream().noneMatch(server -> server.backend().local())) {
+        if (twins.isEmpty()
+                || serving.stream().noneMatch(server -> server.backend().local())) {
             return NONE;
         }
         int priority = variant.above().orElseThrow();

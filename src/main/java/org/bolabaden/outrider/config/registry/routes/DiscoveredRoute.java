@@ -30,7 +30,8 @@ import org.bolabaden.outrider.support.names.HostName;
 public record DiscoveredRoute(
         String router,
         String rule,
-        ClaimedHost host, String askedName,
+        ClaimedHost host,
+        String askedName,
         String path,
         RouteGuard guard,
         boolean http2,
@@ -55,6 +56,4 @@ public record DiscoveredRoute(
         // The path of a whole host is only that of its check.
         return variants.getFirst().scheme().word() + "://" + askedName + (rule.contains("Path") ? path : "/");
     }
-
-    
 }

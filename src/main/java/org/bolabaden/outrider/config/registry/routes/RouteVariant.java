@@ -35,11 +35,20 @@ public record RouteVariant(
         AddressTerms terms,
         Optional<Guard> guard,
         Map<NodeName, URI> edges,
-        HopKind hopKind, List<String> withheld) {
+        HopKind hopKind,
+        List<String> withheld) {
 
     /** Creates the variant of a named host. */
-    public RouteVariant(EdgeScheme scheme, int priority, OptionalInt above, List<String> except, Optional<String> tlsOptions,
-            AddressTerms terms, Optional<Guard> guard, Map<NodeName, URI> edges, HopKind hopKind) {
+    public RouteVariant(
+            EdgeScheme scheme,
+            int priority,
+            OptionalInt above,
+            List<String> except,
+            Optional<String> tlsOptions,
+            AddressTerms terms,
+            Optional<Guard> guard,
+            Map<NodeName, URI> edges,
+            HopKind hopKind) {
         this(scheme, priority, above, except, tlsOptions, terms, guard, edges, hopKind, List.of());
     }
 
@@ -81,7 +90,10 @@ public record RouteVariant(
 
         /** Returns this guard without the requests of those rules too. */
         public Guard without(List<String> others) {
-            return new Guard(priority, terms, Stream.concat(except.stream(), others.stream()).toList());
+            return new Guard(
+                    priority,
+                    terms,
+                    Stream.concat(except.stream(), others.stream()).toList());
         }
     }
 }

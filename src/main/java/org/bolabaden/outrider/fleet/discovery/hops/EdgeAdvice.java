@@ -104,7 +104,8 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
         return fleet.offers().values().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
-                .map(OfferedRoute::host).map(ClaimedHost::text)
+                .map(OfferedRoute::host)
+                .map(ClaimedHost::text)
                 .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
                 .distinct()
                 .map(host -> host

@@ -86,8 +86,11 @@ record HopQuestions(HopChoices choices) {
                         choices.offersOf(entryPoint).routes().stream()
                                 .filter(route -> route.gone().isEmpty()
                                         && route.variant(entryPoint.scheme()).isPresent())
-                                // A pattern is the likeliest to lack its certificate, and only the first names are tried.
-.sorted(Comparator.comparing(route -> route.host().isPattern())).map(OfferedRoute::askedName)
+                                // A pattern is the likeliest to lack its certificate, and only the first names are
+                                // tried.
+                                .sorted(Comparator.comparing(
+                                        route -> route.host().isPattern()))
+                                .map(OfferedRoute::askedName)
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {

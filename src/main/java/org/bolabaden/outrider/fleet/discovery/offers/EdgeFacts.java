@@ -30,7 +30,8 @@ public record EdgeFacts(
         List<String> tlsOptions,
         Map<EdgeScheme, OfEntryPoint> entryPoints,
         Links links,
-        Optional<NodeMark> mark, PatternFacts patterns) {
+        Optional<NodeMark> mark,
+        PatternFacts patterns) {
 
     public EdgeFacts {
         wide = List.copyOf(wide);
@@ -55,7 +56,8 @@ public record EdgeFacts(
     }
 
     public EdgeFacts with(NodeMark own) {
-        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns);
+        return new EdgeFacts(
+                provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns);
     }
 
     public EdgeFacts with(PatternFacts found) {

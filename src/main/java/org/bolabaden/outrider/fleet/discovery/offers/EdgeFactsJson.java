@@ -34,8 +34,12 @@ final class EdgeFactsJson {
                         .put("rule", router.rule().map(Rule::text).orElse(""))
                         .put("priority", router.priority())
                         .put("scheme", router.scheme().word()));
-        facts.patterns().unlisted().forEach(host -> into.withArrayProperty("unlisted_patterns").add(host.text()));
-        facts.patterns().unserved().forEach(host -> into.withArrayProperty("unserved_hosts").add(host.text()));
+        facts.patterns()
+                .unlisted()
+                .forEach(host -> into.withArrayProperty("unlisted_patterns").add(host.text()));
+        facts.patterns()
+                .unserved()
+                .forEach(host -> into.withArrayProperty("unserved_hosts").add(host.text()));
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
         facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
         ObjectNode detours = into.putObject("detours");

@@ -96,7 +96,16 @@ public record NodeOffers(
     }
 
     public NodeOffers with(PatternFacts found) {
-        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts.map(known -> known.with(found)), passed);
+        return new NodeOffers(
+                edge,
+                plainEdge,
+                entryPoints,
+                routes,
+                closed,
+                home,
+                readTimeout,
+                facts.map(known -> known.with(found)),
+                passed);
     }
 
     public PatternFacts patterns() {

@@ -25,8 +25,10 @@ public final class OfferLimits {
     public static boolean canBe(OfferedRoute route) {
         return route.host().isFull()
                 && isRule(route.rule(), route.host())
-                && (!route.host().isPattern() || HostPatterns.example(Rule.asWritten(route.rule()), route.host()).isPresent())
- && isName(route.router())
+                && (!route.host().isPattern()
+                        || HostPatterns.example(Rule.asWritten(route.rule()), route.host())
+                                .isPresent())
+                && isName(route.router())
                 && route.path().stream().allMatch(OfferLimits::isPath)
                 && route.variants().values().stream().allMatch(OfferLimits::canBe);
     }
@@ -63,7 +65,7 @@ public final class OfferLimits {
     /** Returns true if the text is a host name with a domain. */
     public static boolean isFullName(String host) {
         ClaimedHost claimed = new ClaimedHost(host);
- return claimed.isFull() && !claimed.isPattern();
+        return claimed.isFull() && !claimed.isPattern();
     }
 
     private static boolean isPriority(int priority) {

@@ -60,7 +60,9 @@ public final class OffersJson {
     }
 
     private static void write(NodeOffers.HomeRouter router, ObjectNode into) {
-        into.put("host", router.host().text()).put("priority", router.priority()).put("rule", router.rule());
+        into.put("host", router.host().text())
+                .put("priority", router.priority())
+                .put("rule", router.rule());
         router.schemes().stream().sorted().map(EdgeScheme::word).forEach(into.putArray("schemes")::add);
         if (!router.tlsOptions().isEmpty()) {
             into.put("tls_options", router.tlsOptions());

@@ -39,7 +39,8 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
-                    .forEach(pattern -> labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), Copies.UNSAID)));
+                    .forEach(
+                            pattern -> labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), Copies.UNSAID)));
             if (labelled.staysAtHome()) {
                 labels.keep(hosts, KEPT_BY_LABEL);
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
@@ -90,7 +91,7 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
     }
 
     private void keep(Set<String> hosts, String why) {
- hosts.forEach(host -> kept.putIfAbsent(host, why));
+        hosts.forEach(host -> kept.putIfAbsent(host, why));
     }
 
     private static Set<String> hosts(Router router, DiscoveryRules rules) {

@@ -112,10 +112,10 @@ final class EntryPointRouters {
     }
 
     EntryPoint visitors() {
- return visitors;
- }
+        return visitors;
+    }
 
- boolean has(Router router) {
+    boolean has(Router router) {
         return byName.containsKey(router.name());
     }
 

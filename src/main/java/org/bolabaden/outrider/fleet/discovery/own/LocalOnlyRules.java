@@ -45,8 +45,9 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
             return Optional.of("its rule cannot be read: " + router.ruleFault().orElse(""));
         }
         Optional<String> byTls = ofTls(router);
-        boolean namesNone = rule.get().hosts().isEmpty() && HostPatterns.in(rule.get()).isEmpty();
- if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
+        boolean namesNone =
+                rule.get().hosts().isEmpty() && HostPatterns.in(rule.get()).isEmpty();
+        if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
             return Optional.of("its rule names no host that all its requests are for");
         }
         return byTls;

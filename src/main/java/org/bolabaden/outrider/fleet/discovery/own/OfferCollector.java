@@ -75,7 +75,12 @@ final class OfferCollector {
         List<WideRouter> wide =
                 entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
         return new OfferRules.Judged(
-                offered.values().stream().map(this::withRedirect).toList(), home, closed, containers, wide, new PatternFacts(List.copyOf(unlisted), patterns.disabled(roots)));
+                offered.values().stream().map(this::withRedirect).toList(),
+                home,
+                closed,
+                containers,
+                wide,
+                new PatternFacts(List.copyOf(unlisted), patterns.disabled(roots)));
     }
 
     /**
@@ -99,7 +104,11 @@ final class OfferCollector {
         Optional<String> whole = whyAtHome(router);
         if (whole.isPresent()) {
             Stream<String> wide = PatternRules.of(router).stream().map(ClaimedHost::text);
-            keep(router, hosts(router), Stream.concat(hosts(router).stream(), wide).toList(), whole.get());
+            keep(
+                    router,
+                    hosts(router),
+                    Stream.concat(hosts(router).stream(), wide).toList(),
+                    whole.get());
             return;
         }
         EntryPointRouters entryPoint = entryPoint(router).orElseThrow();
@@ -129,7 +138,8 @@ final class OfferCollector {
             unlisted.add(pattern);
         }
         List<String> hosts = Stream.concat(
-                        Stream.of(pattern.text()), HostPatterns.apexes(router.rule().orElseThrow(), List.of(pattern)))
+                        Stream.of(pattern.text()),
+                        HostPatterns.apexes(router.rule().orElseThrow(), List.of(pattern)))
                 .toList();
         home.add(new LocalOnlyRouter(router.shortName(), router.ruleText(), why.get(), hosts, List.of()));
         return false;
@@ -181,19 +191,18 @@ final class OfferCollector {
     private void keep(Router router, Set<String> hosts, List<String> all, String why) {
         List<NodeOffers.HomeRouter> routers = entryPoint(router).stream()
                 .flatMap(entryPoint -> hosts.stream()
-                        .map(host -> new NodeOffers.HomeRouter(new ClaimedHost(host),
+                        .map(host -> new NodeOffers.HomeRouter(
+                                new ClaimedHost(host),
                                 router.priority(),
                                 local.ofHost(host).isEmpty()
-                                        ? restricted(router, new ClaimedHost(host)).orElse("")
+                                        ? restricted(router, new ClaimedHost(host))
+                                                .orElse("")
                                         : "",
                                 Set.of(entryPoint.scheme()),
                                 optionsForPeers(router, host, entryPoint))))
                 .toList();
         home.add(new LocalOnlyRouter(
-                router.shortName(),
-                router.ruleText(),
-                why,
-                router.enabled() ? all : List.of(), routers));
+                router.shortName(), router.ruleText(), why, router.enabled() ? all : List.of(), routers));
     }
 
     /** Returns the TLS options that the other nodes give the host of a router which is not shared; empty for none. */
@@ -216,12 +225,15 @@ final class OfferCollector {
         TraefikService target = passages.getFirst().services().stream()
                 .findFirst()
                 .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
-        
+
         OfferedRoute route = new OfferedRoute(
                 router.shortName(),
                 target.name().replaceFirst("@.*", ""),
                 target.port(),
-                rule.text(), host, HostPatterns.takesAll(rule, host), CheckPath.of(rule, name, local.names().checks(), router.shortName())
+                rule.text(),
+                host,
+                HostPatterns.takesAll(rule, host),
+                CheckPath.of(rule, name, local.names().checks(), router.shortName())
                         .filter(path ->
                                 OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
                 HeaderHopJudge.guardOf(passages),
@@ -233,10 +245,10 @@ final class OfferCollector {
                 now,
                 Optional.empty(),
                 local.copies().ofHost(host.text()));
- offered.merge(host + " " + route.rule(), route, OfferCollector::both);
-        // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its ports.
-        OwnContainer container =
-                host.isPattern() ? OwnContainer.of(passages).shielded() : OwnContainer.of(passages);
+        offered.merge(host + " " + route.rule(), route, OfferCollector::both);
+        // The answer for a made-up name may be the application's own 502, so a pattern's container is judged by its
+        // ports.
+        OwnContainer container = host.isPattern() ? OwnContainer.of(passages).shielded() : OwnContainer.of(passages);
         containers.put(
                 route.key(), local.names().checks().isOff(router.shortName()) ? container.neverAsked() : container);
     }

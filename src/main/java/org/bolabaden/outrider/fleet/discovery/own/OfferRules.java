@@ -43,7 +43,8 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
             List<LocalOnlyRouter> home,
             Set<String> closed,
             Map<String, OwnContainer> containers,
-            List<WideRouter> wide, PatternFacts patterns) {
+            List<WideRouter> wide,
+            PatternFacts patterns) {
 
         /** Returns the facts for patterns, with those of the hosts that no working router has. */
         public PatternFacts patternsBeside(List<ClaimedHost> asked) {
@@ -53,7 +54,9 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
                     .collect(Collectors.toSet());
             return new PatternFacts(
                     patterns.unlisted(),
-                    Stream.concat(patterns.unserved().stream(), asked.stream().filter(host -> !routed.contains(host.text())))
+                    Stream.concat(
+                                    patterns.unserved().stream(),
+                                    asked.stream().filter(host -> !routed.contains(host.text())))
                             .distinct()
                             .sorted()
                             .toList());
@@ -83,6 +86,11 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
                                 scheme, config, chains, new HeaderHopJudge(names, nodes, entryPoint)))
                         .stream())
                 .toList();
-        return new OfferCollector(new PatternRules(new LocalOnlyRules(self, names, config), version), edge.names(), entryPoints, now).of(config);
+        return new OfferCollector(
+                        new PatternRules(new LocalOnlyRules(self, names, config), version),
+                        edge.names(),
+                        entryPoints,
+                        now)
+                .of(config);
     }
 }

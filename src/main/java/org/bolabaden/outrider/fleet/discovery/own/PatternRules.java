@@ -30,7 +30,8 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
                 && version.filter(own -> !own.isAtLeast(WITH_WILDCARDS)).isPresent()) {
             return Optional.of("Traefik knows a wildcard in Host only from 3.7 on; write it with HostRegexp");
         }
-        // Beside a wildcard in Host, the entry point's options hold for the connections. Other nodes write a HostRegexp, which has no say.
+        // Beside a wildcard in Host, the entry point's options hold for the connections. Other nodes write a
+        // HostRegexp, which has no say.
         boolean asAtOtherNodes = router.tlsOptions().equals(visitors.tlsOptions())
                 && router.rule().filter(HostPatterns::hasWildcard).isEmpty();
         if (router.hasOwnTlsOptions() && !asAtOtherNodes) {
@@ -43,7 +44,8 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
     Optional<String> lackOfEntry(ClaimedHost pattern) {
         return local.names().hasEntry(pattern)
                 ? Optional.empty()
-                : Optional.of("a pattern of hosts is shared only if services.yaml names it: " + PatternFacts.entry(pattern));
+                : Optional.of(
+                        "a pattern of hosts is shared only if services.yaml names it: " + PatternFacts.entry(pattern));
     }
 
     /** Returns the hosts of the routers that Traefik refuses, as far as a shared pattern would get their requests. */

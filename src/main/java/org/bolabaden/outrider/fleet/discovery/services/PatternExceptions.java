@@ -55,14 +55,17 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
 
     /** Returns the rules of the served routers whose priority is too near to keep them above Outrider's routers for the pattern. */
     List<String> justAbove(Ranked router) {
-        return texts(router, () -> offers.keySet().stream()
-                .flatMap(node -> Stream.concat(
-                        routesBelow(node, router)
-                                .filter(route -> isServed(node, route) && isNear(priority(route, router), router))
-                                .map(route -> Rule.asWritten(route.rule())),
-                        homeBelow(node, router)
-                                .filter(home -> node.equals(self) && isNear(home.priority(), router))
-                                .map(PatternExceptions::ruleOf))));
+        return texts(
+                router,
+                () -> offers.keySet().stream()
+                        .flatMap(node -> Stream.concat(
+                                routesBelow(node, router)
+                                        .filter(route ->
+                                                isServed(node, route) && isNear(priority(route, router), router))
+                                        .map(route -> Rule.asWritten(route.rule())),
+                                homeBelow(node, router)
+                                        .filter(home -> node.equals(self) && isNear(home.priority(), router))
+                                        .map(PatternExceptions::ruleOf))));
     }
 
     /** Returns the rules of the other requests, which the pattern must not get at any priority. */
@@ -117,7 +120,8 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
         NodeOffers said = Objects.requireNonNull(offers.get(node));
         ClaimedHost pattern = router.pattern();
         return Stream.of(
-                        routesBelow(node, router).filter(route -> isWithheld(node, route, router))
+                        routesBelow(node, router)
+                                .filter(route -> isWithheld(node, route, router))
                                 .map(route -> Rule.asWritten(route.rule())),
                         homeBelow(node, router)
                                 .filter(home -> !(node.equals(self) && isNear(home.priority(), router)))
@@ -125,12 +129,17 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
                                 .map(PatternExceptions::ruleOf),
                         said.patterns().unserved().stream()
                                 .filter(host -> !host.equals(pattern) && pattern.covers(host.text()))
-                                .filter(host -> !isServed(HostPatterns.matcher(host).text()))
+                                .filter(host ->
+                                        !isServed(HostPatterns.matcher(host).text()))
                                 .map(HostPatterns::matcher),
                         router.scheme() == EdgeScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
                         said.wide().stream()
                                 .filter(wide -> wide.scheme() == router.scheme())
-                                .flatMap(wide -> wide.rule().filter(rule -> staysAtHome(node, rule, wide.priority(), router)).stream()))
+                                .flatMap(
+                                        wide -> wide
+                                                .rule()
+                                                .filter(rule -> staysAtHome(node, rule, wide.priority(), router))
+                                                .stream()))
                 .flatMap(Function.identity());
     }
 
@@ -180,8 +189,8 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
     private boolean isRefused(NodeName node, OfferedRoute route) {
         return refused.stream()
                 .map(Refusal::claim)
-                .anyMatch(claim -> claim.node().equals(node)
-                        && claim.requests().rule().equals(route.rule()));
+                .anyMatch(claim ->
+                        claim.node().equals(node) && claim.requests().rule().equals(route.rule()));
     }
 
     /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
@@ -221,8 +230,7 @@ record PatternExceptions(NodeName self, Map<NodeName, NodeOffers> offers, Regist
                 own.stream().filter(one -> !isOffered(node, rule, one)).toList();
         if (unshared.contains(pattern)) {
             boolean sameRule = isUnder(rule, pattern, router.rule());
-            return priority > router.priority()
-                    || (sameRule ? node.equals(self) : priority == router.priority());
+            return priority > router.priority() || (sameRule ? node.equals(self) : priority == router.priority());
         }
         if (unshared.stream().anyMatch(one -> pattern.covers(one.text()))) {
             return true;

@@ -53,7 +53,8 @@ public final class RouteEvents {
     private static Map<String, String> replaced(List<Refusal> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() == Refusal.Kind.REPLACED)
-                .collect(Collectors.toMap(refusal -> refusal.claim().host().text(), Refusal::reason, (first, _) -> first));
+                .collect(Collectors.toMap(
+                        refusal -> refusal.claim().host().text(), Refusal::reason, (first, _) -> first));
     }
 
     private static String contest(SharedRoute route) {

@@ -76,12 +76,14 @@ record RouteService(
         boolean here = node.equals(hops.self());
         Backend through = EdgeBackend.of(
                 new EdgeBackend.Asked(
-                        name, asked,
+                        name,
+                        asked,
                         own.path()
                                 .filter(path -> own.whole()
                                         || !Rule.asWritten(own.rule()).isExactPath(asked, path)),
                         own.variant(own.mainScheme()).orElseThrow().needs().terms(),
-                        own.login(), own.host().isPattern() && asked.equals(own.askedName()),
+                        own.login(),
+                        own.host().isPattern() && asked.equals(own.askedName()),
                         wanted.check()
                                 .filter(check -> own.path().isPresent()
                                         && takes(own, check.request().path())),
@@ -114,11 +116,12 @@ record RouteService(
     }
 
     private DiscoveredRoute route(SharedRoute shared, List<RouteVariant> variants, ServedHost wanted) {
- OfferedRoute first = shared.route();
+        OfferedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),
                 first.rule(),
-                first.host(), askedName(first, wanted),
+                first.host(),
+                askedName(first, wanted),
                 first.path().orElse("/"),
                 first.guard(),
                 first.http2(),

@@ -29,7 +29,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  * <p>A route uses the same kind of hop for all its owners. The PROXY hop is preferred. The hop by headers is used only
  * if it reaches the same owners and at least one more.
  */
-record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host, PatternExceptions patterns) {
+record RouteVariants(
+        HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host, PatternExceptions patterns) {
 
     /**
      * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
@@ -56,14 +57,16 @@ record RouteVariants(HopChoices hops, SharedRoute shared, EdgeScheme scheme, Hos
                         scheme,
                         shared.displaces(hops.self()) ? above.orElse(below) : below,
                         above,
-                        Stream.concat(priorities.except(shared.asTwin(hops.self())).stream(), others.stream()).toList(),
+                        Stream.concat(priorities.except(shared.asTwin(hops.self())).stream(), others.stream())
+                                .toList(),
                         tlsOptions(),
                         first.needs().terms(),
                         priorities.guard(shared).map(guard -> guard.without(others)),
                         edges(reached),
                         !byProxy
                                 ? RouteVariant.HopKind.HEADERS
-                                : isPool() ? RouteVariant.HopKind.PROXY_POOL : RouteVariant.HopKind.PROXY, patterns.withheld(ranked)));
+                                : isPool() ? RouteVariant.HopKind.PROXY_POOL : RouteVariant.HopKind.PROXY,
+                        patterns.withheld(ranked)));
     }
 
     /**

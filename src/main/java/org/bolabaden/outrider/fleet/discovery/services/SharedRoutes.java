@@ -131,8 +131,8 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         }
         return Optional.of(shortened(route.host().sample() + "_" + router))
                 .filter(name -> !taken.contains(name))
-                .orElseGet(() -> shortened(
-                        route.host().sample() + "_" + Integer.toHexString(route.rule().hashCode()) + "-" + router));
+                .orElseGet(() -> shortened(route.host().sample() + "_"
+                        + Integer.toHexString(route.rule().hashCode()) + "-" + router));
     }
 
     private static ServiceName shortened(String name) {

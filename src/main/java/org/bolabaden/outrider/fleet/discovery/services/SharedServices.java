@@ -86,7 +86,8 @@ public record SharedServices(
                         hops,
                         shared,
                         scheme,
-                        Objects.requireNonNull(hosts.get(shared.route().host())), patterns);
+                        Objects.requireNonNull(hosts.get(shared.route().host())),
+                        patterns);
                 choice.variant()
                         .ifPresentOrElse(variants::add, () -> choice.unserved().ifPresent(unserved::add));
             }
@@ -98,11 +99,17 @@ public record SharedServices(
             }
         }
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
-                .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey().text()))
+                .filter(host -> !host.getValue().home().isEmpty()
+                        && owners.isLeftToLabels(host.getKey().text()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed = distinct(Stream.concat(
-                        unserved.stream().map(Unserved::requests).filter(one -> mustBeRefused(one, all)).map(patterns::narrow),
-                        Stream.concat(shadows, refused.secondCopies(discovered.values()).map(patterns::narrowAboveLabel)))
+                        unserved.stream()
+                                .map(Unserved::requests)
+                                .filter(one -> mustBeRefused(one, all))
+                                .map(patterns::narrow),
+                        Stream.concat(
+                                shadows,
+                                refused.secondCopies(discovered.values()).map(patterns::narrowAboveLabel)))
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);

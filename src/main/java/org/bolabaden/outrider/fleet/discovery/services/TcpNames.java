@@ -27,7 +27,8 @@ public record TcpNames(Set<String> hosts) {
                 .filter(claim -> node.equals(self)
                         ? claim.kind() == NameClaim.Kind.TCP
                         : claim.standing() != NameClaim.Standing.OWN
-                                && Optional.ofNullable(http.get(new ClaimedHost(claim.name().host())))
+                                && Optional.ofNullable(http.get(
+                                                new ClaimedHost(claim.name().host())))
                                         .filter(host -> outranks(host, claim, self))
                                         .isEmpty())
                 .forEach(claim -> hosts.add(claim.name().host())));
@@ -62,7 +63,9 @@ public record TcpNames(Set<String> hosts) {
     Stream<Unserved> unserved(NodeName self, SharedRoute shared) {
         OfferedRoute route = shared.route();
         return shared.owners().keySet().stream()
-                .filter(node -> !node.equals(self) && servesHttps(route) && hosts.contains(route.host().text()))
+                .filter(node -> !node.equals(self)
+                        && servesHttps(route)
+                        && hosts.contains(route.host().text()))
                 .limit(1)
                 .map(node -> new Unserved(
                         new Forwarding.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),

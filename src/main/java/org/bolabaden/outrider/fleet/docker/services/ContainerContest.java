@@ -53,7 +53,8 @@ public final class ContainerContest {
                         hostOwners.served().stream().flatMap(List::stream),
                         hostOwners.refused().stream().map(Refusal::claim))
                 .filter(claim -> claim.source() == Claim.Source.TRAEFIK)
-                .map(Claim::host).map(ClaimedHost::text)
+                .map(Claim::host)
+                .map(ClaimedHost::text)
                 .collect(Collectors.toSet());
         registry.services()
                 .values()

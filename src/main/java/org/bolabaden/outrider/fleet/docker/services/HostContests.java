@@ -22,7 +22,8 @@ public record HostContests(Map<String, String> reasons) {
 
     public static HostContests of(List<Refusal> lost) {
         return new HostContests(lost.stream()
-                .collect(Collectors.toMap(refusal -> refusal.claim().host().text(), Refusal::reason, (first, _) -> first)));
+                .collect(Collectors.toMap(
+                        refusal -> refusal.claim().host().text(), Refusal::reason, (first, _) -> first)));
     }
 
     public Stream<Event> since(HostContests before) {

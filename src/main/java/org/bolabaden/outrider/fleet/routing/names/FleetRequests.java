@@ -64,7 +64,8 @@ public final class FleetRequests {
     private Optional<String> refusalOfOwn(Router router, String host) {
         return fleet.own().stream()
                 .flatMap(own -> refusedByHost.containsKey(host) ? own.routes().stream() : Stream.empty())
-                .filter(route -> route.host().text().equals(host) && route.router().equals(router.shortName()))
+                .filter(route ->
+                        route.host().text().equals(host) && route.router().equals(router.shortName()))
                 .flatMap(route -> refusal(fleet.self(), host, route.rule()).stream())
                 .findFirst();
     }
@@ -78,14 +79,15 @@ public final class FleetRequests {
     }
 
     private Stream<WantedName> ofTraefik(NodeName node, NodeOffers offers, FleetClaims claims) {
-        Stream<WantedName> home = offers.home().stream().flatMap(router -> router.schemes().stream()
-                .map(scheme -> new WantedName(
-                        router.host().text(),
-                        port(scheme),
-                        WantedName.Source.HTTP_ROUTER,
-                        Optional.of(node),
-                        "for " + router.host(),
-                        Optional.of(atHome(node)))));
+        Stream<WantedName> home = offers.home().stream()
+                .flatMap(router -> router.schemes().stream()
+                        .map(scheme -> new WantedName(
+                                router.host().text(),
+                                port(scheme),
+                                WantedName.Source.HTTP_ROUTER,
+                                Optional.of(node),
+                                "for " + router.host(),
+                                Optional.of(atHome(node)))));
         return Stream.of(
                         rows(claims, claim -> claim.node().equals(node) && claim.source() == Claim.Source.TRAEFIK),
                         home,

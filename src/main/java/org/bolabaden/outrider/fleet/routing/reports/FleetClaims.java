@@ -121,7 +121,8 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
         OfferedName name = missing.name();
         String id = name.id();
         Instant since = all.stream()
-                .filter(one -> !one.runs() && one.node().equals(node) && one.id().equals(id))
+                .filter(one ->
+                        !one.runs() && one.node().equals(node) && one.id().equals(id))
                 .map(Claim::since)
                 .findFirst()
                 .orElse(missing.since());

@@ -48,7 +48,9 @@ final class LabelsFile {
 
     private static Stream<String> keptHosts(NodeOffers offers) {
         return Stream.concat(
-                offers.home().stream().filter(router -> router.rule().isEmpty()).map(router -> router.host().text()),
+                offers.home().stream()
+                        .filter(router -> router.rule().isEmpty())
+                        .map(router -> router.host().text()),
                 offers.passed().claims().stream()
                         .filter(claim -> claim.standing() == NameClaim.Standing.OWN
                                 && claim.name().port() == SniName.VISITORS)

@@ -78,9 +78,10 @@ public record FleetContenders(
     private Stream<Claim> asking() {
         return Stream.concat(
                 claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
-                withTraefik.stream().flatMap(node -> gone.of(node).stream()
-                        .filter(missing -> missing.name().kind() == OfferedName.Kind.PASSED)
-                        .map(missing -> claims.ofMissing(node, missing))));
+                withTraefik.stream()
+                        .flatMap(node -> gone.of(node).stream()
+                                .filter(missing -> missing.name().kind() == OfferedName.Kind.PASSED)
+                                .map(missing -> claims.ofMissing(node, missing))));
     }
 
     private boolean isFormerAddress(Claim claim) {

@@ -119,7 +119,10 @@ public final class FleetCopies {
                                 routes.get(host + " " + claim.requests().rule())));
             case OUTRIDER ->
                 claim.hasHost()
-                        ? labelled.files().registry().service(new ServiceName(host)).map(Service::name)
+                        ? labelled.files()
+                                .registry()
+                                .service(new ServiceName(host))
+                                .map(Service::name)
                         : Optional.ofNullable(ports.get(claim.port())).map(Service::name);
             case TCP_ROUTER, CLIENT_CERTIFICATE -> Optional.ofNullable(passed.get(SniName.ofClaim(claim)));
         };

@@ -72,10 +72,13 @@ record GuardedNames(Map<SniName, List<Claim>> holds, NodeStates nodes) {
     /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
     Map<Outages.Copy, NodeName> waiting(List<Claim> claims) {
         Map<Outages.Copy, NodeName> waiting = new HashMap<>();
-        claims.stream().filter(claim -> claim.isPassed() && !claim.isGuarded()).forEach(claim -> holdsAgainst(claim)
-                .filter(hold -> !hold.runs() && outranks(hold, claim))
-                .findFirst()
-                .ifPresent(hold -> waiting.put(new Outages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
+        claims.stream()
+                .filter(claim -> claim.isPassed() && !claim.isGuarded())
+                .forEach(claim -> holdsAgainst(claim)
+                        .filter(hold -> !hold.runs() && outranks(hold, claim))
+                        .findFirst()
+                        .ifPresent(hold ->
+                                waiting.put(new Outages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
         return waiting;
     }
 

@@ -17,11 +17,8 @@ public final class HostPatterns {
 
     /** Returns the patterns below which the rule takes names, sorted. A catch-all has none. */
     public static List<ClaimedHost> in(Rule rule) {
-        List<ClaimedHost> found = domains(rule)
-                .map(MatcherDomain::pattern)
-                .distinct()
-                .sorted()
-                .toList();
+        List<ClaimedHost> found =
+                domains(rule).map(MatcherDomain::pattern).distinct().sorted().toList();
         return found.isEmpty() || rule.reachOfAnyHost() != Reach.NOTHING
                 ? List.of()
                 : found.stream()
@@ -136,6 +133,8 @@ public final class HostPatterns {
 
     /** Returns true if a restricted rule asks for nothing but its host, and takes the usual names if that is a pattern. */
     public static boolean takesAll(Rule rule, ClaimedHost host) {
-        return host.isPattern() ? rule.matchers().allMatch(Matchers::isOfHost) && rule.mayTake(host.sample()) : rule.equals(matcher(host));
+        return host.isPattern()
+                ? rule.matchers().allMatch(Matchers::isOfHost) && rule.mayTake(host.sample())
+                : rule.equals(matcher(host));
     }
 }

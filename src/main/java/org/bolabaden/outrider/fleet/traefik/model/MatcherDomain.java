@@ -21,8 +21,7 @@ record MatcherDomain(ClaimedHost pattern, List<String> names) {
 
     private static final int LONGEST = 500;
     private static final String DOT = "\\.";
-    private static final Pattern END =
-            Pattern.compile("(?:\\\\\\.\\?)?(?:\\((?:\\?:)?:[^()]*+\\)\\?)?(?:\\$|\\\\z)?$");
+    private static final Pattern END = Pattern.compile("(?:\\\\\\.\\?)?(?:\\((?:\\?:)?:[^()]*+\\)\\?)?(?:\\$|\\\\z)?$");
     private static final Pattern LABELS = Pattern.compile("(?:\\\\?\\.[A-Za-z0-9_-]++)++$");
     private static final Pattern LABEL_AFTER_A_GROUP = Pattern.compile("\\.\\)[?*+]?([A-Za-z0-9_-]++)$");
 

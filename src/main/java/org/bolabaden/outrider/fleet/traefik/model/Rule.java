@@ -170,8 +170,6 @@ public sealed interface Rule {
         return new HostRestriction(host).of(this);
     }
 
-    
-
     /** Returns true if the rule looks at the client's address. */
     default boolean usesClientIp() {
         return matchers().anyMatch(matcher -> matcher.name().equals("clientip"));

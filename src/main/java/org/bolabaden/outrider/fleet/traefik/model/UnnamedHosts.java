@@ -94,7 +94,8 @@ public final class UnnamedHosts {
     /** Returns true if a rule in that text is for the host, by name or by one of these patterns. */
     public static boolean hasRuleFor(String host, String text) {
         String spelt = host.replace(".", "[.]");
- return Stream.of(HostPatterns.matcher(new ClaimedHost(host)).text(),
+        return Stream.of(
+                        HostPatterns.matcher(new ClaimedHost(host)).text(),
                         dotted(host),
                         pattern(host),
                         "(?:" + spelt + "|",

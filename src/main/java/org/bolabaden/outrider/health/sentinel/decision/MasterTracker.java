@@ -43,7 +43,8 @@ public record MasterTracker(
      *
      * @param standing the decision from before a restart, or {@link CurrentPrimary#NONE}
      */
-    public static MasterTracker begin(TrackedMaster followed, CurrentPrimary standing, FailoverHistory timeline, Instant now) {
+    public static MasterTracker begin(
+            TrackedMaster followed, CurrentPrimary standing, FailoverHistory timeline, Instant now) {
         return new MasterTracker(
                 followed,
                 standing,

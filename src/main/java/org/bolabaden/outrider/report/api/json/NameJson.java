@@ -81,7 +81,8 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
                         .orElseGet(() -> plan.service().hosts().stream().anyMatch(pattern -> pattern.takes(typed)));
         String host = (isOneOfItsHosts
                         ? Optional.of(typed)
-                        : route.map(DiscoveredRoute::askedName).or(() -> ServiceHosts.of(plan.service()).findFirst()))
+                        : route.map(DiscoveredRoute::askedName)
+                                .or(() -> ServiceHosts.of(plan.service()).findFirst()))
                 .orElseThrow(() ->
                         new NotFoundException("the service " + plan.service().name() + " has no host name"));
         return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);

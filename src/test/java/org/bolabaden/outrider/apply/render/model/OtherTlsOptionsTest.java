@@ -28,7 +28,11 @@ class OtherTlsOptionsTest {
             new Forwarding(
                     Optional.empty(),
                     List.of(new Forwarding.Closed(
-                            new ClaimedHost("shop.example.org"), SHOP, EdgeScheme.HTTPS, 9, Optional.of("modern@file"))),
+                            new ClaimedHost("shop.example.org"),
+                            SHOP,
+                            EdgeScheme.HTTPS,
+                            9,
+                            Optional.of("modern@file"))),
                     List.of(),
                     "",
                     EntryPoints.UNKNOWN,

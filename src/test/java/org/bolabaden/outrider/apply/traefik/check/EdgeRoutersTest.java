@@ -94,8 +94,7 @@ class EdgeRoutersTest {
         Table http = read(busy.get(), service);
         Table router = part(http, "routers", SHOP + ":share");
 
-        assertThat(text(router, "rule"))
-                .contains("!((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`))");
+        assertThat(text(router, "rule")).contains("!((Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`))");
         assertThat(text(router, "priority")).isEqualTo(Integer.toString("Host(`shop.example.org`)".length() + 1));
         assertThat(busy.get().with(service.build()).text())
                 .contains("strategy: \"p2c\"", "{url: \"https://10.8.0.1\"", "{url: \"https://10.8.0.2\"");

@@ -96,7 +96,9 @@ public final class Offers {
     /** Returns the offers with a router that the node does not share. */
     public static NodeOffers keeping(NodeOffers said, String host, String rule, int priority) {
         return with(
-                said, List.of(new NodeOffers.HomeRouter(new ClaimedHost(host), priority, rule, Set.of(EdgeScheme.HTTPS))), said.facts());
+                said,
+                List.of(new NodeOffers.HomeRouter(new ClaimedHost(host), priority, rule, Set.of(EdgeScheme.HTTPS))),
+                said.facts());
     }
 
     /**

@@ -57,8 +57,8 @@ class CopiesLabelsTest {
 
         assertThat(offered)
                 .hasSize(3)
-                .allMatch(route ->
-                        (route.copies() == Copies.ONE_AT_A_TIME) == route.host().text().equals("a.example.org"));
+                .allMatch(route -> (route.copies() == Copies.ONE_AT_A_TIME)
+                        == route.host().text().equals("a.example.org"));
         for (OfferedRoute route : offered) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             RouteJson.write(route, json);

@@ -237,8 +237,8 @@ class OfferRulesTest {
             assertThat(reach.hosts()).isEqualTo(Set.of(route.host().text()));
             assertThat(reach.takesUnnamedHosts()).isFalse();
             route.path()
-                    .ifPresent(
-                            path -> assertThat(reach.answer(route.host().text(), path)).isNotEqualTo(Rule.Answer.NO));
+                    .ifPresent(path ->
+                            assertThat(reach.answer(route.host().text(), path)).isNotEqualTo(Rule.Answer.NO));
         });
     }
 

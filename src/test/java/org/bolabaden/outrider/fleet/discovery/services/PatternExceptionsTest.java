@@ -39,7 +39,10 @@ class PatternExceptionsTest {
     private boolean takes(String host, String path, Report... reports) throws ConfigurationException {
         DiscoveredState state = SharedServicesFixture.state(directory, services, reports);
         PatternExceptions exceptions = new PatternExceptions(
-                HERE, state.known().offers(), state.files().registry(), state.shared().refused());
+                HERE,
+                state.known().offers(),
+                state.files().registry(),
+                state.shared().refused());
         String rule = HostPatterns.matcher(PATTERN).text();
         Rule narrowed = Rule.asWritten(exceptions
                 .narrow(new Forwarding.Closed(PATTERN, rule, EdgeScheme.HTTPS, 50))
@@ -62,7 +65,8 @@ class PatternExceptionsTest {
 
     @Test
     void aStoppedCopyChangesNothingWhileAnotherRuns() throws ConfigurationException {
-        assertThat(takes(SHOP, "/", node3(label("shop", WHOLE, 5).gone(NOW)), node1(label("shop", WHOLE, 5)))).isTrue();
+        assertThat(takes(SHOP, "/", node3(label("shop", WHOLE, 5).gone(NOW)), node1(label("shop", WHOLE, 5))))
+                .isTrue();
     }
 
     @Test
@@ -128,15 +132,19 @@ class PatternExceptionsTest {
     void aPatternThatIsNotUnderstoodRanksByItsPriority() throws ConfigurationException {
         String rule = "HostRegexp(`^traefik[.]`)";
 
-        assertThat(takes("traefik.example.org", "/", node3().catching(catchAll(rule, 60)))).isFalse();
-        assertThat(takes("traefik.example.org", "/", node3().catching(catchAll(rule, 40)))).isTrue();
+        assertThat(takes("traefik.example.org", "/", node3().catching(catchAll(rule, 60))))
+                .isFalse();
+        assertThat(takes("traefik.example.org", "/", node3().catching(catchAll(rule, 40))))
+                .isTrue();
     }
 
     @Test
     void aHostThatACatchAllNamesRanksByItsPriority() throws ConfigurationException {
         assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`.+`)", 1))).isTrue();
-        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`.+`)", 60))).isFalse();
-        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`^shop-`)", 1))).isFalse();
+        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`.+`)", 60)))
+                .isFalse();
+        assertThat(takes(SHOP, "/", namingTheShopBeside("HostRegexp(`^shop-`)", 1)))
+                .isFalse();
     }
 
     private static Report namingTheShopBeside(String matcher, int priority) {

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** To which owners node1 passes the shop's requests, by which way, and with which TLS options. */
 class RouteVariantsTest {
     private static final OfferedRoute SHOP = route("shop.example.org");
-    private static final OfferedRoute API = route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
+    private static final OfferedRoute API =
+            route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final OfferedRoute OTHER_APPLICATION = route(SHOP.host().text(), SHOP.rule(), "other", 80, NOW);
     private static final OfferedRoute GUARDED =
             needing(SHOP, HopNeeds.of(Level.ADDRESS, "bans@file is a plugin", false));
@@ -47,7 +48,8 @@ class RouteVariantsTest {
                 fleet.choices(),
                 shop,
                 EdgeScheme.HTTPS,
-                HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()), new PatternExceptions(HERE, fleet.offers, Registry.EMPTY, List.of()));
+                HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()),
+                new PatternExceptions(HERE, fleet.offers, Registry.EMPTY, List.of()));
     }
 
     private RouteVariant variant() {

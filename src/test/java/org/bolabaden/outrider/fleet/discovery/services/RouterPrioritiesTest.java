@@ -39,8 +39,8 @@ class RouterPrioritiesTest {
     }
 
     private static RouterPriorities here(Map<NodeName, NodeOffers> offers) {
-        HostOffers host =
-                HostOffers.byHost(HERE, offers).getOrDefault(new ClaimedHost(HOST), new HostOffers(Map.of(), Map.of(), List.of()));
+        HostOffers host = HostOffers.byHost(HERE, offers)
+                .getOrDefault(new ClaimedHost(HOST), new HostOffers(Map.of(), Map.of(), List.of()));
         return RouterPriorities.of(HERE, EdgeScheme.HTTPS, host);
     }
 

@@ -52,7 +52,7 @@ class HostPatternsTest {
             strings = {
                 "Host(`a.example.org`)",
                 "HostRegexp(`.+`)",
- "HostRegexp(`^\\Q[.example.org`)",
+                "HostRegexp(`^\\Q[.example.org`)",
                 "HostRegexp(`^.+\\.localhost$`)",
                 "HostRegexp(`^traefik\\..+$`)",
                 "HostRegexp(`^.+\\.example\\.(org|com)$`)",

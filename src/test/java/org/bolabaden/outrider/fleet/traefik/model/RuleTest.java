@@ -187,8 +187,10 @@ class RuleTest {
 
         Rule restricted = Rule.asWritten(rule.restrictedTo("a.org").text());
 
-        assertThat(HostPatterns.isRestricted(restricted, new ClaimedHost("a.org"))).isTrue();
-        assertThat(HostPatterns.isRestricted(restricted, new ClaimedHost("b.org"))).isFalse();
+        assertThat(HostPatterns.isRestricted(restricted, new ClaimedHost("a.org")))
+                .isTrue();
+        assertThat(HostPatterns.isRestricted(restricted, new ClaimedHost("b.org")))
+                .isFalse();
         assertThat(restricted.text()).doesNotContain("b.org", "*", "HostRegexp", "PathPrefix");
         for (String path : List.of("/", "/x")) {
             assertThat(restricted.answer("a.org", path)).isEqualTo(rule.answer("a.org", path));

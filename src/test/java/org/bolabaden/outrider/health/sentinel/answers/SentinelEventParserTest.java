@@ -93,14 +93,16 @@ class SentinelEventParserTest {
     @Test
     void whatIsNotOfTheKnownFormIsNothing() {
         assertThat(SentinelEventParser.parse("+new-epoch", "-1")).isEmpty();
-        assertThat(SentinelEventParser.parse("+new-epoch", "99999999999999999999")).isEmpty();
+        assertThat(SentinelEventParser.parse("+new-epoch", "99999999999999999999"))
+                .isEmpty();
         assertThat(SentinelEventParser.parse("+vote-for-leader", ID)).isEmpty();
         assertThat(SentinelEventParser.parse("+vote-for-leader", "me 7")).isEmpty();
         assertThat(SentinelEventParser.parse("+selected-slave", PRIMARY)).isEmpty();
         assertThat(SentinelEventParser.parse("+switch-master", "mymaster 127.0.0.1 7001 127.0.0.1 70020"))
                 .isEmpty();
         assertThat(SentinelEventParser.parse("+sdown", "master")).isEmpty();
-        assertThat(SentinelEventParser.parse("+sdown", PRIMARY + " ".repeat(1_000))).isEmpty();
+        assertThat(SentinelEventParser.parse("+sdown", PRIMARY + " ".repeat(1_000)))
+                .isEmpty();
     }
 
     @Property

@@ -31,7 +31,8 @@ public final class WantedSets {
      *
      * @param publicOnly whether the authority signs only public names
      */
-    public static List<WantedSet> of(Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
+    public static List<WantedSet> of(
+            Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
         List<String> domains = dns.map(DnsSettings::domains).orElse(List.of());
         List<String> names = served.stream().filter(NameSet::isName).toList();
         Stream<WantedSet> wildcards = Stream.concat(

@@ -141,7 +141,8 @@ public final class DecodedServices {
          * @param values how many YAML values the parsed text has
          * @param linesWithFiles the lines that name a file. Whether that is allowed depends on the disk, so it is judged at each load
          */
-        public Optional<DecodedServices> complete(List<RawService> decoded, int values, NavigableSet<Integer> linesWithFiles) {
+        public Optional<DecodedServices> complete(
+                List<RawService> decoded, int values, NavigableSet<Integer> linesWithFiles) {
             int[] lineEnds = offsets(whole, '\n').toArray();
             boolean standAlone = !refersToOtherLines(whole);
             List<Entry> all = new ArrayList<>();

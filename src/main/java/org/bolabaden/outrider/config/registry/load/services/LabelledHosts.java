@@ -61,7 +61,8 @@ final class LabelledHosts {
                             + " \"*.apps.example.org\"");
         }
         all.put(
-                pattern.map(ClaimedHost::text).orElse(NodeLookup.lower(service.name().value().value())),
+                pattern.map(ClaimedHost::text)
+                        .orElse(NodeLookup.lower(service.name().value().value())),
                 new ServedHost(
                         service.keys().value(ServiceSchema.BALANCE),
                         check.flatMap(own -> overHttp(own, service)),

@@ -95,7 +95,8 @@ public final class PebbleServer implements AutoCloseable {
         return logged("Issued certificate");
     }
 
-    public void suggest(X509Certificate certificate, RenewalWindow window) throws IOException, GeneralSecurityException {
+    public void suggest(X509Certificate certificate, RenewalWindow window)
+            throws IOException, GeneralSecurityException {
         String pem = "-----BEGIN CERTIFICATE-----\n" + Base64.getEncoder().encodeToString(certificate.getEncoded())
                 + "\n-----END CERTIFICATE-----\n";
         String answer =
