@@ -182,6 +182,11 @@ class LongBusyCopies {
         twins("both");
         twins("apart", "outrider.copies=this-node-only");
         awaitTwins("both");
+        // Each of the first requests to a new site would hold up four visitors.
+        BusySites.awaitCopies(birch, "both", 2);
+        BusySites.awaitCopies(cedar, "both", 2);
+        Reports.eventually(
+                () -> assertThat(fleet.nodes()).map(Reports::headline).containsOnly("All is well"));
 
         List<Got> got = peak(
                 new Load("both", alder, 1.3),
