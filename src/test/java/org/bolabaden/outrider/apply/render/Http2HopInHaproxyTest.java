@@ -67,6 +67,8 @@ class Http2HopInHaproxyTest {
                                 "timeout client 5m",
                                 "timeout server 5m",
                                 "bind 127.0.0.1:" + OWNERS_PORT + " accept-proxy ssl crt " + both + " alpn h2",
+                                "http-request return content-type application/grpc+proto string hello"
+                                        + " hdr link %[fc_src_port] if { path / } { req.hdr(te) trailers }",
                                 "http-request return content-type text/plain string hello"
                                         + " hdr link %[fc_src_port] unless { path /large }",
                                 "server downloads 127.0.0.1:" + downloads.getLocalPort()))

@@ -86,7 +86,7 @@ class ProxyHopTrafficIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aGrpcStreamThatOneSideDoesNotReadHoldsUpNoOtherCall(boolean serverReads) throws Exception {
+    void aGrpcStreamThatOneSideDoesNotReadHoldsUpNoOtherCallAndNoLaterOne(boolean serverReads) throws Exception {
         ClientCall<String, String> unread = grpc.flood(other, "grpc.example.org", serverReads);
         try {
             // Nothing tells when the buffers on the way are full.
@@ -94,7 +94,12 @@ class ProxyHopTrafficIT {
 
             assertThat(grpc.talk(other, "grpc.example.org", "one")).startsWith("echo of one");
         } finally {
-            unread.cancel("the test is over", null);
+            unread.cancel("the client gives up", null);
+        }
+
+        // The kept connections take turns, and the cancelled call's may be among them.
+        for (int later = 0; later < 6; later++) {
+            assertThat(grpc.talk(other, "grpc.example.org", "two")).startsWith("echo of two");
         }
     }
 
