@@ -92,7 +92,12 @@ public final class Visitor implements AutoCloseable {
     private Answer exchange(String key, Connection connection, Visit visit) throws IOException {
         try {
             Answer answer = connection.exchange(visit);
-            kept.put(key, connection);
+            // A further request could reach the server before its close, which would then be a reset.
+            if ("close".equals(visit.headers().get("Connection"))) {
+                connection.close();
+            } else {
+                kept.put(key, connection);
+            }
             return answer;
         } catch (IOException failed) {
             connection.close();
