@@ -119,22 +119,28 @@ class RedisRunbooksIT {
     }
 
     @Test
-    void writesFailWithNoReplicasAndThenOnlyOneNodeIsLeft() throws IOException {
+    void writesFailWithNoReplicas() throws IOException {
         try (RedisSite site = new RedisSite(directory)) {
             site.redis(2).kill();
             site.redis(3).kill();
             site.awaitWrite("NOREPLICAS");
             RedisRunbook.run(ManualSection.NOREPLICAS, site);
             site.awaitWriteTo(site.redis(1));
+        }
+    }
 
-            site.redis(1).ask("CONFIG", "SET", "min-replicas-to-write", "1");
-            site.sentinel(2).kill();
+    @Test
+    void onlyOneNodeIsLeft() throws IOException {
+        try (RedisSite site = new RedisSite(directory)) {
+            site.sentinel(1).kill();
             site.sentinel(3).kill();
+            site.redis(1).kill();
+            site.redis(3).kill();
             site.awaitWrite("cut");
             RedisRunbook.run(ManualSection.ONE_NODE_LEFT, site);
-            site.choosePrimaryBy("primary: \"" + site.redis(1).endpoint() + "\"");
+            site.choosePrimaryBy("primary: \"" + site.redis(2).endpoint() + "\"");
 
-            site.awaitWriteTo(site.redis(1));
+            site.awaitWriteTo(site.redis(2));
         }
     }
 }

@@ -79,11 +79,13 @@ class FromTwoNodesToOne {
                         .said())
                 .contains("still has Redis' primary");
 
-        nodes.reader()
-                .type(
-                        survivor,
-                        ManualSection.REDIS_FUNCTIONS.steps().getFirst() + "\n"
-                                + ManualSection.ONE_NODE_LEFT.steps().getLast());
+        // The manual's survivor is node2.
+        String runbook = ManualSection.ONE_NODE_LEFT
+                .steps()
+                .getLast()
+                .replace(other.address(), survivor.address())
+                .replace("node1", "node2");
+        nodes.reader().type(survivor, ManualSection.REDIS_FUNCTIONS.steps().getFirst() + "\n" + runbook);
 
         await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "GET last"), said -> said.contains("alone"));
         awaitWrite("again");
