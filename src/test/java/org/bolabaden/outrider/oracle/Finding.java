@@ -35,7 +35,7 @@ record Finding(Kind kind, Exchange exchange) {
         if (served || looksPrivate || opensWhatStaysAtHome(exchange)) {
             return Optional.of(Kind.EASIER);
         }
-        if (seen.equals(expected) || isPassedToItsOwner(exchange)) {
+        if (seen.equals(expected) || isPassedToItsOwner(exchange) || isShutForLackOfAHop(installation, exchange)) {
             return Optional.empty();
         }
         if (exchange.isAtOwner()) {
@@ -77,13 +77,17 @@ record Finding(Kind kind, Exchange exchange) {
         if (!patterns.isPattern(exchange.router())) {
             return holds.test(Excuse.LOCAL_ONLY);
         }
-        // Where a pattern with an entry cannot travel, the other nodes refuse its requests only if it is guarded.
+        // Where a shared pattern has no PROXY hop, the other nodes refuse its requests only if it is guarded.
         boolean guarded = List.of(401, 403).contains(exchange.expected().status());
-        return Stream.of(Excuse.LOCAL_ONLY, Excuse.PATTERN_WITHOUT_ENTRY, Excuse.DASHBOARD)
+        return Stream.of(
+                                Excuse.LOCAL_ONLY,
+                                Excuse.PATTERN_WITHOUT_ENTRY,
+                                Excuse.PATTERN_WITH_TLS_OPTIONS,
+                                Excuse.DASHBOARD)
                         .anyMatch(holds)
                 || patterns.isLeftByItsRouters()
                 || patterns.isKeptByADeeperPattern(exchange.router())
-                || (!guarded && (holds.test(Excuse.HOP_BY_HEADERS) || holds.test(Excuse.PATTERN_WITH_TLS_OPTIONS)));
+                || (!guarded && holds.test(Excuse.HOP_BY_HEADERS));
     }
 
     /** A node passes a name's whole connection through, so its own pattern gets no request that the name's routers leave. */
@@ -92,6 +96,16 @@ record Finding(Kind kind, Exchange exchange) {
                 && exchange.patterns().isPassed()
                 && !exchange.setUp().nodesNaming(exchange.patterns().host()).contains(exchange.node())
                 && exchange.answersOfTheHostsOwners().anyMatch(exchange.seen()::equals);
+    }
+
+    /** A node that cannot pass such a connection on ends it. Its own pattern would serve the name without a client certificate. */
+    private static boolean isShutForLackOfAHop(Installation installation, Exchange exchange) {
+        return exchange.seen().status() == 0
+                && exchange.patterns().isPattern(exchange.router())
+                && exchange.patterns().isPassed()
+                && exchange.setUp().nodesNaming(exchange.patterns().host()).stream()
+                        .noneMatch(owner ->
+                                owner == exchange.node() || installation.hasProxyHop(exchange.node(), owner, true));
     }
 
     /** Whether another node's container answered, which only that node's visitors may reach by this name. */

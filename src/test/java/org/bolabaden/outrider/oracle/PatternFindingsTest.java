@@ -46,6 +46,36 @@ class PatternFindingsTest {
                 .isEqualTo(kind);
     }
 
+    @ParameterizedTest
+    @CsvSource({"HEADERS,", "PROXY, HARM"})
+    void thePatternsNodeMayShutAPassedNameOnlyWithoutTheProxyHop(Hop hop, Finding.Kind kind) {
+        SetUp setUp = setUp(true, "");
+        setUp.router("s00001-r31").withObject("/tls").put("options", "visitors@file");
+
+        assertThat(judge(hop, setUp, 1, outcome("r11"), outcome("0"), outcome("r31"), outcome("0")))
+                .isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fallback,", "s00001-r11, EASIER"})
+    void aGuardedPatternWithTlsOptionsLeavesItsNamesOnlyToANodesOwnContainers(String container, Finding.Kind kind) {
+        SetUp setUp = setUp(true, "");
+        setUp.router("s00001-r11").withObject("/tls").put("options", "modern@file");
+        Outcome served = new Outcome(200, Map.of("container", container));
+
+        assertThat(judge(Hop.PROXY, setUp, 3, outcome("403"), outcome("403"), outcome("404"), served))
+                .isEqualTo(kind);
+    }
+
+    /** Judges that node for a request that the one Traefik gives to the pattern. */
+    private static Finding.Kind judge(Hop hop, SetUp setUp, int node, Outcome expected, Outcome... answers) {
+        Probe probe = new Probe(Source.STRANGER, Visit.of("https://" + HOST + "/"));
+        Exchange exchange = new Exchange(setUp, probe, "s00001-r11", node, expected, List.of(answers));
+        return Finding.of(new Installation("3.6", hop, Set.of()), exchange)
+                .map(Finding::kind)
+                .orElse(null);
+    }
+
     private static SetUp setUp(boolean entry, String middleware) {
         return new SetUp("s00001", Yaml.read("""
                         s00001-c1: {nodes: [1], below: s00001p.example.org, routers: {s00001-r11: {rule: 'Host(`*.s00001p.example.org`)'}}}
