@@ -11,7 +11,7 @@ import org.bolabaden.outrider.cli.demo.TourWait.MissedException;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
- * Breaks things while clients use every node, and tells what happens. A step passes only when the clients, an event and a metric all
+ * Breaks things while clients use every node, and tells what happens. A step passes only when the clients and the witness both
  * show its result. The last node is the witness: it has no copy of the site, so its proxy chooses between those of the other two.
  */
 final class Tour {
@@ -95,13 +95,20 @@ final class Tour {
             Instant since = Instant.now();
             tell(SITE + " on " + victim.name() + " gets SIGKILL ...");
             long began = kill(victim.job(demo.fleet().siteJob()), clients);
-            String event = event(since, "backend_(down|absent) " + SITE + " " + victim.pattern());
             String metric = metric("outrider_service_healthy_backends", 1, SITE);
             long moved = wait.forValue("the visitors to move", clients::steadySince);
             tell("%s serves all visitors after %s. %s"
                     .formatted(clients.servers(), seconds(began, moved), clients.failures("requests")));
-            show(event, metric);
+            show(wait.forValue("the backend to fail its check or to be withdrawn", () -> endOfBackend(since)), metric);
         }
+    }
+
+    /** A node may report the end of its container before the witness checks it. The backend then leaves without an event. */
+    private Optional<String> endOfBackend(Instant since) {
+        boolean withdrawn = witness.lacksBackend(SITE, victim);
+        return witness.event(since, "backend_(down|absent) " + SITE + " " + victim.pattern())
+                .or(() -> Optional.of("none, because " + victim.name() + " withdrew its copy before a check failed")
+                        .filter(_ -> withdrawn));
     }
 
     private void killPrimary() throws MissedException {
