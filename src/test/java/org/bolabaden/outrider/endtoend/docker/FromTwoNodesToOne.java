@@ -72,6 +72,7 @@ class FromTwoNodesToOne {
         DockerHost other = nodes.node(2);
         nodes.add(other);
         movePrimaryTo(other);
+        nodes.reader().type(other, ManualSection.BACKUP.steps().getFirst());
         other.crash();
         await().atMost(PATIENCE).until(() -> survivor.run("outrider peers").exit() == 1);
         assertThat(nodes.reader()
@@ -90,5 +91,19 @@ class FromTwoNodesToOne {
         await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "GET last"), said -> said.contains("alone"));
         awaitWrite("again");
         assertThat(survivor.sh("cat /etc/bolabaden/services.yaml")).doesNotContain("node2", other.address());
+    }
+
+    /** The backup is of the time when that node had the primary. */
+    @Test
+    @Order(3)
+    void theRemovedNodeIsRestoredAsAReplicaWithTheNewerData() {
+        DockerHost spare = nodes.hosts().up(4, "spare.example.org");
+
+        nodes.reader().type(survivor, ManualSection.RESTORE.steps().getFirst() + " 2>&1");
+
+        await().atMost(PATIENCE).until(() -> nodes.redis(survivor, "ROLE"), role -> role.contains(spare.address()));
+        await().atMost(PATIENCE).until(() -> nodes.redis(spare, "GET last"), said -> said.contains("again"));
+        assertThat(nodes.redis(survivor, "GET last")).contains("again");
+        awaitWrite("restored");
     }
 }
