@@ -23,7 +23,10 @@ public final class Traffic {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                "-Xmx128m",
+                // Visitors at a fixed rate pile up during a stall, each with the buffers of its handshake.
+                "-Xms128m",
+                "-Xmx512m",
+                "-XX:+ExitOnOutOfMemoryError",
                 // A handshake for each request repays the optimising compiler.
                 "-XX:TieredStopAtLevel=" + (visits.keeping() || visits.every().toMillis() > 10 ? 1 : 4),
                 "--enable-native-access=ALL-UNNAMED",
@@ -44,6 +47,9 @@ public final class Traffic {
     public List<Request> since(long moment) {
         try {
             String text = Files.readString(seen);
+            if (text.contains("OutOfMemoryError")) {
+                throw new IllegalStateException("the visitors ran out of memory, so some requests are not counted");
+            }
             // The last line may be half written.
             return text.substring(0, text.lastIndexOf('\n') + 1)
                     .lines()
