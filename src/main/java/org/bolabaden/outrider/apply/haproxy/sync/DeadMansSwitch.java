@@ -3,8 +3,10 @@ package org.bolabaden.outrider.apply.haproxy.sync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -58,7 +60,7 @@ final class DeadMansSwitch implements AutoCloseable {
                 commands.isEmpty() ? commands : RuntimeSocket.pack(commands).getFirst();
         Armed last = armed;
         if (last != null
-                && (!last.commands().equals(fitting)
+                && (!Set.copyOf(last.commands()).equals(Set.copyOf(fitting))
                         || now - last.at() > RENEWAL
                         || !last.connection().isWaiting())) {
             withdraw(last);
@@ -70,6 +72,15 @@ final class DeadMansSwitch implements AutoCloseable {
             }
         }
         return commands.subList(armed == null ? 0 : fitting.size(), commands.size());
+    }
+
+    /** Leaves these commands too. That comes before the changes which they undo, since a kill may follow those at once. */
+    void add(List<Command> more, ActualState actual) throws IOException {
+        if (!more.isEmpty()) {
+            Set<Command> all = new LinkedHashSet<>(armed == null ? List.of() : armed.commands());
+            all.addAll(more);
+            leave(List.copyOf(all), actual);
+        }
     }
 
     private static boolean canWait(ActualState actual) {

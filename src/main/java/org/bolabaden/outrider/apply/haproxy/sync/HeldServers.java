@@ -134,6 +134,34 @@ final class HeldServers {
         return List.copyOf(handBack);
     }
 
+    /**
+     * Returns the commands that would end the holds which these commands begin, where no check would. A pool with a primary is left
+     * out, because a failover must not wait.
+     */
+    static List<Command> handBackOf(
+            List<Command> todo, DesiredState desired, ActualState actual, OwnServerChanges changes) {
+        Set<ServerRef> users = desired.pools().stream()
+                .filter(pool -> pool.handWritten() && !pool.exclusive())
+                .flatMap(pool -> pool.servers().stream())
+                .map(DesiredState.Server::ref)
+                .filter(ref -> !changes.isRendered(ref))
+                .collect(Collectors.toSet());
+        return todo.stream()
+                .filter(command -> users.contains(command.server()))
+                .flatMap(command -> actual.server(command.server()).flatMap(now -> ending(command, now)).stream())
+                .toList();
+    }
+
+    private static Optional<Command> ending(Command command, ServerState now) {
+        return switch (command) {
+            case Command.HealthDown _ when !now.checkConfigured() -> Optional.of(new Command.HealthUp(now.ref()));
+            case Command.SetWeight set
+            when set.weight().value() == 0 -> Optional.of(new Command.SetFullWeight(now.ref(), true));
+            case Command.SetFullWeight set when !set.full() -> Optional.of(new Command.SetFullWeight(now.ref(), true));
+            default -> Optional.empty();
+        };
+    }
+
     /** Notes that HAProxy refuses to set the server's health, because the server tracks another. */
     void tracks(ServerRef server) {
         tracking.add(server);

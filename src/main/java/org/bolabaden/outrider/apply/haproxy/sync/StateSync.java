@@ -254,6 +254,7 @@ final class StateSync {
                 ticks.rest(SETTLE_NANOS);
             }
             sent += todo.size();
+            atOurEnd.add(HeldServers.handBackOf(todo, desired, state, changed), state);
             sender.send(todo, state);
             ActualState before = state;
             state = readBack(before, todo);

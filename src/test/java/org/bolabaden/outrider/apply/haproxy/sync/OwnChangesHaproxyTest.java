@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually;
 
@@ -10,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
@@ -309,6 +312,36 @@ class OwnChangesHaproxyTest {
         }
 
         awaitServing("two", "three");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V3_2", "V3_4"})
+    void anEndRightAfterTheCommandsLeavesNoServerOut(HaproxyVersion recent) throws IOException {
+        version = recent;
+        start("no-check");
+        applier.close();
+        ApplierListener killed = new ApplierListener() {
+            @Override
+            public void commands(int accepted, int refused) {
+                throw new IllegalStateException("killed");
+            }
+        };
+        StateSync sync = new StateSync(
+                haproxy.runtime(),
+                new ConfigurationFiles(Optional.empty(), List.of()),
+                EarlierChanges.NONE,
+                event -> {},
+                killed,
+                SinglePrimaryListener.NONE,
+                Ticker.SYSTEM);
+
+        assertThatThrownBy(() -> sync.converge(
+                        pool().ready(HOST, 1).maint(HOST, 2).ready(HOST, 3, 0).plan(1)))
+                .hasMessage("killed");
+        assertThat(serving()).containsExactly("one");
+        sync.close();
+
+        awaitServing("one", "two", "three");
     }
 
     @Test
