@@ -259,14 +259,19 @@ class ProxyHopTwinsIT {
     @Test
     @Order(2)
     void aNewContainerOnOneNodeCausesNoReload() throws IOException {
-        String file = Files.readString(cedar.haproxy().rendered());
+        String file = fileWithoutWeights();
         List<Long> workers = workers();
 
         Sites.publish(alder, "single");
         awaitServedBy("single", "alder");
 
-        assertThat(cedar.haproxy().rendered()).hasContent(file);
+        assertThat(fileWithoutWeights()).isEqualTo(file);
         assertThat(workers).containsAll(workers());
+    }
+
+    /** The weights of other sites reach the file seconds after they reach HAProxy, and without a reload. */
+    private static String fileWithoutWeights() throws IOException {
+        return Files.readString(cedar.haproxy().rendered()).replaceAll(" weight \\d+", "");
     }
 
     @ParameterizedTest
