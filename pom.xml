@@ -65,6 +65,8 @@
     <outrider.test.gogc>400</outrider.test.gogc>
     <!-- Black-box tests that run at the same time as others keep their files apart by another name. -->
     <outrider.test.run>failsafe</outrider.test.run>
+    <!-- Each machine runs the same classes together. -->
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- Tests make certificates with the JDK's keytool without starting it as a program. -->
     <keytool.here>--add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</keytool.here>
     <!-- What the black-box tests start: the JVM build unless the native profile says otherwise. -->
@@ -496,8 +498,6 @@
             <GOGC>${outrider.test.gogc}</GOGC>
           </environmentVariables>
           <forkCount>${outrider.test.processes}</forkCount>
-          <!-- Each machine runs the same classes together. -->
-          <runOrder>alphabetical</runOrder>
           <reportsDirectory>${project.build.directory}/${outrider.test.run}-reports</reportsDirectory>
           <summaryFile>${project.build.directory}/${outrider.test.run}-reports/failsafe-summary.xml</summaryFile>
           <tempDir>${outrider.test.run}-forks</tempDir>
