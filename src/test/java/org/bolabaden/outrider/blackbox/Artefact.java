@@ -35,7 +35,9 @@ public final class Artefact {
         } else {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             // The collector and compiler level of ./outrider, with a smaller heap.
-            command.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m", "-XX:TieredStopAtLevel=1", "-jar"));
+            command.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m", "-XX:TieredStopAtLevel=1"));
+            // Room for all classes spares each start its full collections.
+            command.addAll(List.of("-XX:MetaspaceSize=128m", "-jar"));
             command.add(build.resolve("quarkus-app/quarkus-run.jar").toString());
         }
         command.addAll(List.of(arguments));
