@@ -7,7 +7,7 @@ import statistics
 import time
 from collections import Counter
 
-from sidebyside import figures
+from sidebyside import figures, internalerrors
 from sidebyside.processes import Missed
 
 from . import judge, sampler
@@ -18,7 +18,6 @@ SETTLED_WITHIN = 240.0  # Hold-downs end within 40 s; the rest is for machines t
 QUIET_LOOKS = 5
 # The allowed differences between the steady states before and after. They cover only the noise of sampling.
 QUIET = {"descriptors": 5, "threads": 3, "timers": 1, "stale_services": 0}
-FAULTS = ("_fault", "probe_listener_failed", "probe_loop_failed", "probe_loop_died")
 
 
 def soak(directory: str, artefact: str, minutes: float, seed: int, about: dict[str, str], say) -> None:
@@ -104,7 +103,7 @@ def _events(path: str) -> tuple[dict[str, int], list[str]]:
                 said = {}
             if "event" in said:
                 counts[said["event"]] += 1
-                if said["event"].endswith(FAULTS):
+                if internalerrors.ERROR.search(line) or said["event"] == "internal_fault":
                     noise.append(f"event {said['event']}: {said.get('reason', '')}")
             elif ("Exception" in line or line.startswith("\tat ")) and "BlockedThreadChecker" not in line:  # Which says that the machine is busy.
                 noise.append(f"a trace in the log: {line.strip()[:300]}")

@@ -8,6 +8,8 @@ import subprocess
 import sys
 import time
 
+from . import internalerrors
+
 
 class Missed(Exception):
     """Something that had to happen did not happen in its time."""
@@ -47,8 +49,9 @@ def await_that(what: str, condition, seconds: float, process: subprocess.Popen |
 
 @contextlib.contextmanager
 def running(command: list[str], log_path: str, env: dict[str, str] | None = None, pass_fds: tuple[int, ...] = ()):
-    """The process of a command, its output in a file; stopped when the block ends, however it ends."""
+    """The process of a command, its output in a file; stopped when the block ends, however it ends. An internal error of Outrider's raises."""
     with open(log_path, "ab") as log:
+        start = log.tell()
         process = subprocess.Popen(
             command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, env={**os.environ, **(env or {})}, pass_fds=pass_fds
         )
@@ -58,6 +61,8 @@ def running(command: list[str], log_path: str, env: dict[str, str] | None = None
         raise Missed(f"{missed}\n{log_path} ends with:\n{tail(log_path)}") from None
     finally:
         stop(process)
+    if error := internalerrors.first_in(log_path, start):
+        raise Missed(f"Outrider had an internal error: {log_path}: {error}")
 
 
 def stop(process: subprocess.Popen) -> None:

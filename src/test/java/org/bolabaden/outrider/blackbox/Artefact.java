@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.released.ReleasedProgram;
 
 /** The program that the black-box tests start. */
 public final class Artefact {
@@ -92,6 +93,9 @@ public final class Artefact {
                 if (!process.waitFor(60, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
                     throw new AssertionError("did not end: " + String.join(" ", command));
+                }
+                if (!ReleasedProgram.isIn(command)) {
+                    InternalErrors.check(command, out + "\n" + err);
                 }
                 return new Ended(process.exitValue(), out, err);
             }

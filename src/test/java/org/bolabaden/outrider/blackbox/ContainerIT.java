@@ -155,7 +155,9 @@ class ContainerIT {
             podman(60, "stop", "--time", "20", name);
             System.out.println("ContainerIT: stopped in " + (System.nanoTime() - before) / 1_000_000 + " ms");
             assertThat(inspect(name, "{{.State.ExitCode}}")).isEqualTo("0");
-            assertThat(podman(30, "logs", name).said()).contains("\"event\":\"stopping\"");
+            String log = podman(30, "logs", name).said();
+            InternalErrors.check(name, log);
+            assertThat(log).contains("\"event\":\"stopping\"");
         } finally {
             podman(60, "rm", "--force", "--volumes", "--time", "1", name);
         }

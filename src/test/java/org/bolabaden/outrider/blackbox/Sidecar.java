@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
@@ -39,6 +41,7 @@ public final class Sidecar implements AutoCloseable {
     private final java.util.Map<String, String> environment = new java.util.HashMap<>();
     private List<String> prelude = List.of();
     private List<String> release = List.of();
+    private volatile Predicate<String> provoked = _ -> false;
     private Process process;
     private Namespaces network;
     private String host;
@@ -117,6 +120,12 @@ public final class Sidecar implements AutoCloseable {
         return this;
     }
 
+    /** Says that the test provokes the internal errors in which that regular expression is found. Any other still fails it. */
+    public Sidecar provoking(String error) {
+        provoked = Pattern.compile(error).asPredicate();
+        return this;
+    }
+
     /** Starts it, and waits until its HTTP interface answers. */
     public Sidecar start(String... options) {
         launch(options);
@@ -153,14 +162,22 @@ public final class Sidecar implements AutoCloseable {
             }
             builder.environment().putAll(environment);
             process = builder.start();
-            Thread.ofVirtual().start(() -> lines(process.inputReader(StandardCharsets.UTF_8), this::event));
+            Consumer<String> check = release.isEmpty() ? this::checkForInternalError : _ -> {};
+            Thread.ofVirtual()
+                    .start(() -> lines(process.inputReader(StandardCharsets.UTF_8), check.andThen(this::event)));
             Process started = process;
             Thread.ofVirtual()
                     .start(() -> lines(
                             new BufferedReader(new InputStreamReader(started.getErrorStream(), StandardCharsets.UTF_8)),
-                            errors::add));
+                            check.andThen(errors::add)));
         } catch (IOException failed) {
             throw new AssertionError(failed);
+        }
+    }
+
+    private void checkForInternalError(String line) {
+        if (!provoked.test(line)) {
+            InternalErrors.check(directory, line);
         }
     }
 
@@ -172,7 +189,7 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    private static void lines(BufferedReader in, java.util.function.Consumer<String> line) {
+    private static void lines(BufferedReader in, Consumer<String> line) {
         try {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 line.accept(read);

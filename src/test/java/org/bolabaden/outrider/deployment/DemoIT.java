@@ -3,6 +3,7 @@ package org.bolabaden.outrider.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.support.process.Programs;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +55,9 @@ class DemoIT {
     void leavesNoProcess() throws InterruptedException {
         if (demo != null) {
             List<ProcessHandle> started = demo.descendants().toList();
+            for (File node : directory.toFile().listFiles(File::isDirectory)) {
+                InternalErrors.watch(node.toPath().resolve("outrider.log"));
+            }
             demo.destroy();
             demo.waitFor();
             await().atMost(PATIENCE).until(() -> started.stream().noneMatch(ProcessHandle::isAlive));

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.support.process.Programs;
 
@@ -24,6 +26,7 @@ final class InstallerHosts implements AutoCloseable {
 
     private final Path directory;
     private final Path key;
+    private final List<Path> logs = new CopyOnWriteArrayList<>();
     private final Namespaces network;
 
     InstallerHosts(Path directory) {
@@ -115,6 +118,8 @@ final class InstallerHosts implements AutoCloseable {
                 .until(() -> !process.isAlive() || Deployment.text(log).contains("ready"));
         Host host =
                 new Host(process.children().findFirst().orElseThrow(() -> new AssertionError(Deployment.text(log))));
+        process.children()
+                .forEach(first -> logs.add(Path.of("/proc/" + first.pid() + "/root/run/docker/outrider.log")));
         if (number == 1) {
             host.sh("docker import build-1 example.org/outrider-edge:1");
         }
@@ -123,6 +128,10 @@ final class InstallerHosts implements AutoCloseable {
 
     @Override
     public void close() {
+        for (Path log : logs) {
+            InternalErrors.watch(log);
+            InternalErrors.unwatch(log);
+        }
         network.close();
     }
 }

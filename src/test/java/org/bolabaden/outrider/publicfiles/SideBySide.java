@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
@@ -73,6 +74,7 @@ final class SideBySide implements AutoCloseable {
                 "beside",
                 directory.resolve("outrider.log"),
                 command("run", "--haproxy", socket).toArray(String[]::new));
+        InternalErrors.watch(directory.resolve("outrider.log"));
         await().atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofMillis(500))
                 .ignoreExceptionsInstanceOf(AssertionError.class)

@@ -19,6 +19,11 @@ public final class ReleasedProgram {
                 : List.of(commits.getFirst(), commits.getLast());
     }
 
+    /** Returns true if the command starts an earlier release. */
+    public static boolean isIn(List<String> command) {
+        return command.stream().anyMatch(word -> word.matches(".*/released/\\w+/quarkus-app/.*"));
+    }
+
     /** How the release of that commit is started, without its arguments. */
     public static List<String> command(String commit) {
         String cache = System.getenv("OUTRIDER_CACHE");

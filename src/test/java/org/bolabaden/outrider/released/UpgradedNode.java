@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
@@ -70,6 +71,7 @@ final class UpgradedNode implements AutoCloseable {
                 "FAKETIME_FORCE_MONOTONIC_FIX=0"));
         command.addAll(Artefact.command("run", "--config", mounted("etc")));
         start("log", command);
+        InternalErrors.watch(file("log"));
     }
 
     private String mounted(String path) {

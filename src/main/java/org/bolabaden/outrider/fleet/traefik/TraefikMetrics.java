@@ -92,7 +92,13 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         this.url = url;
         this.services = services;
         this.events = events;
-        this.worker = new Worker("traefik-metrics", LONGEST_TURN, INTERVAL, STOP_TIMEOUT, this::turn, bug -> {});
+        this.worker = new Worker(
+                "traefik-metrics",
+                LONGEST_TURN,
+                INTERVAL,
+                STOP_TIMEOUT,
+                this::turn,
+                bug -> events.emit(Event.warn("internal_fault").reason("Traefik's metrics: " + bug)));
     }
 
     @Override

@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Sidecar;
 
@@ -73,7 +75,23 @@ final class DockerHosts implements AutoCloseable {
         return Debian.succeed(seconds, command(words).toArray(String[]::new));
     }
 
+    /** Any command may remove a container with its log, so the logs are opened before each. */
+    private void watchLogs() {
+        if (!otherReleases) {
+            children(hosts)
+                    .flatMap(host -> children(host.resolve("data/containers")))
+                    .flatMap(DockerHosts::children)
+                    .filter(file -> file.toString().endsWith("-json.log"))
+                    .forEach(InternalErrors::watch);
+        }
+    }
+
+    private static Stream<Path> children(Path directory) {
+        return Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of).map(directory::resolve);
+    }
+
     List<String> command(String... words) {
+        watchLogs();
         List<String> command = new ArrayList<>(List.of("env", "HOSTS=" + hosts, ".ci/docker-hosts"));
         command.addAll(List.of(words));
         return command;

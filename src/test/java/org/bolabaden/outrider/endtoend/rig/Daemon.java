@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 
 /** One program of a node: started in the node's directory, and stopped by its process id. All its runs write to one log. */
 public abstract class Daemon {
@@ -30,6 +31,11 @@ public abstract class Daemon {
 
     /** Writes the program's files, and returns its command. */
     abstract List<String> prepare();
+
+    /** Returns true if the program's internal errors fail the test. */
+    boolean isUnderTest() {
+        return false;
+    }
 
     public final FleetNode node() {
         return node;
@@ -54,12 +60,17 @@ public abstract class Daemon {
             throw new IllegalStateException("runs already: " + log);
         }
         startedAt = Instant.now();
+        InternalErrors.unwatch(log);
+        long logged = log.toFile().length();
         try {
             process = node.process(
                             Stream.concat(wrapper.stream(), prepare().stream()).toList())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
+            if (isUnderTest()) {
+                InternalErrors.watch(log, logged);
+            }
             if (node.isInstalled() && node.installed().memoryLimit(name) > 0) {
                 MemoryLimit.watch(process, node.installed().memoryLimit(name), log);
             }

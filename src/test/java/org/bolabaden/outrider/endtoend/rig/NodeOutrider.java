@@ -13,8 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.DescribedAnswers;
+import org.bolabaden.outrider.blackbox.InternalErrors;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
+import org.bolabaden.outrider.released.ReleasedProgram;
 
 /** A node's Outrider. By default it discovers, renders Traefik's file, and has no HAProxy. */
 public final class NodeOutrider extends Daemon {
@@ -97,6 +99,9 @@ public final class NodeOutrider extends Daemon {
             process.getOutputStream().close();
             process.onExit().orTimeout(2, TimeUnit.MINUTES).exceptionally(_ -> process.destroyForcibly());
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (isUnderTest()) {
+                InternalErrors.check(node().name(), text);
+            }
             return new Pki.Programs.Ended(process.onExit().join().exitValue(), text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -148,6 +153,11 @@ public final class NodeOutrider extends Daemon {
 
     private Image image() {
         return Image.outrider(program, node().haproxy().installedProgram());
+    }
+
+    @Override
+    boolean isUnderTest() {
+        return !ReleasedProgram.isIn(program);
     }
 
     @Override
