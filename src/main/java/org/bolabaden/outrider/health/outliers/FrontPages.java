@@ -129,7 +129,9 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
         List<HostPattern> hosts = backend.url().isEmpty() ? service.hosts() : List.of();
         Optional<String> host = service.route()
                 .map(DiscoveredRoute::askedName)
-                .or(() -> backend.wire().host())
+                .or(() -> backend.followed().isPresent()
+                        ? checkedHost(backend)
+                        : backend.wire().host())
                 .or(() -> hosts.stream()
                         .map(pattern -> HostPattern.sample(pattern.text()))
                         .findFirst());
@@ -148,6 +150,11 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
                 Check.Http.Expectation.of(StatusRanges.ANY_ANSWER, Optional.empty()),
                 Optional.empty(),
                 HttpVersion.HTTP_1_1);
+    }
+
+    /** A followed backend has no site's name, unless its health check sends one. Without it, the request names the server's address. */
+    private static Optional<String> checkedHost(Backend backend) {
+        return backend.check() instanceof Check.Http http ? http.request().host() : Optional.empty();
     }
 
     private static String path(Service service) {

@@ -56,6 +56,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
     private final SteeredPools pools;
+    private final ServiceFaults faults;
     private Deadline nextWatch = Deadline.now();
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
@@ -100,7 +101,8 @@ public final class OutlierStage implements Stage, CauseSource {
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
     public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
         this.inputs = inputs;
-        this.pools = new SteeredPools(inputs);
+        this.faults = new ServiceFaults(events);
+        this.pools = new SteeredPools(inputs, faults);
         this.replan = replan;
         this.events = events;
         this.worker = new Worker(
@@ -184,8 +186,13 @@ public final class OutlierStage implements Stage, CauseSource {
                 .removeIf(service ->
                         !settings.passive() || !isSite(rotation.services().get(service)));
         asking.keySet().retainAll(watches.keySet());
-        watches.forEach((service, watch) -> judge(
-                watch, Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of), now));
+        faults.forEach(
+                watches,
+                now,
+                (service, watch) -> judge(
+                        watch,
+                        Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
+                        now));
         watches.values().removeIf(watch -> watch.isIdle(now));
         publish(OutlierReport.of(watches, now), rotation);
         if (watches.values().stream().anyMatch(watch -> watch.isInAHurry(now))) {

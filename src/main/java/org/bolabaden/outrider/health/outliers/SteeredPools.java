@@ -30,12 +30,14 @@ public final class SteeredPools {
     private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
 
     private final OutlierStage.Inputs inputs;
+    private final ServiceFaults faults;
     private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
     private final Map<ServiceName, SteeredPool> pools = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<PageRace>> races = new HashMap<>();
     private int raceNumber;
 
-    SteeredPools(OutlierStage.Inputs inputs) {
+    SteeredPools(OutlierStage.Inputs inputs, ServiceFaults faults) {
+        this.faults = faults;
         this.inputs = inputs;
     }
 
@@ -67,7 +69,7 @@ public final class SteeredPools {
         races.keySet().retainAll(pools.keySet());
         WeightController.Rules rules = new WeightController.Rules(
                 settings.pool().latencyWeights().map(PoolRules.LatencyWeights::floor), settings.passive());
-        pools.forEach((service, pool) -> {
+        faults.forEach(pools, now, (service, pool) -> {
             if (all || pool.isLively(now)) {
                 Twins twins =
                         Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
