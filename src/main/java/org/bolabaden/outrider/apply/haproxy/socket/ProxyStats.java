@@ -72,7 +72,7 @@ public record ProxyStats(
                         type == BACKEND_ROW,
                         row.text("check_status"),
                         said(row, printable),
-                        row.text("algo"),
+                        algorithm(row),
                         type == SERVER_ROW && row.number("bck") == 1,
                         row.text("tracked"),
                         CheckFailure.of(row),
@@ -81,6 +81,12 @@ public record ProxyStats(
             }
         }
         return rows;
+    }
+
+    /** HAProxy has no word for {@code random}, its default from 3.3. It has none for {@code sticky} either, which ignores weights. */
+    private static String algorithm(TableRow row) {
+        String word = row.text("algo");
+        return word.equals("unknown") ? "random" : word;
     }
 
     /**

@@ -146,9 +146,8 @@ public final class BackendDifferences {
         String wanted = service.balance().key();
         return when(
                 service.namesBalance() && !wanted.equals(row.algorithm()),
-                // HAProxy's statistics have no word for "random", which is the default of its newest releases.
                 () -> "services.yaml has 'balance: " + wanted + "', but HAProxy spreads the clients by "
-                        + row.algorithm().replace("unknown", "another algorithm") + ".",
+                        + row.algorithm() + ".",
                 "Write 'balance " + wanted + "' into that backend, or remove 'balance' from services.yaml.");
     }
 
