@@ -34,8 +34,17 @@ class QueueTest(unittest.TestCase):
         workers = Workers(SITUATIONS["failing"], 0)
         self.assertEqual([workers.take(second, PAGE, 0.1)[1] for second in (-1, 1, WINDOW)], [200, 500, 200])
 
+    def test_the_servers_pause_in_turn(self) -> None:
+        paused = [[server for server in range(5) if SITUATIONS["pauses"].factor(server, second) > 2] for second in (0, 1, 2, 4)]
+        self.assertEqual(paused, [[0], [], [4], [3]])
+
 
 class JudgeTest(unittest.TestCase):
+    def test_each_mode_is_judged_by_its_own_requests(self) -> None:
+        table = judged("pauses", [answered_in(200)], answered_in(100))
+        self.assertIn("mean at most 1.1 times that of roundrobin | 2.00 | **missed**", table)
+        self.assertIn("mean of outrider-listed at most 1.1 times that of roundrobin | 1.00 | met", table)
+
     def test_only_the_window_counts_and_a_failure_has_no_time(self) -> None:
         visits = [Visit(-1, 900), Visit(0, 40), Visit(1, None), Visit(2, 60), Visit(WINDOW, None)]
         self.assertEqual(Record(visits, []).score(), {"failed": 1, "mean": 50, "p99": 60})
@@ -69,7 +78,7 @@ class ChartTest(unittest.TestCase):
         self.assertEqual(weightchart.points(seeds), [(-1, 50), (1, 60)])
 
     def test_each_contender_is_drawn_at_its_height_on_an_axis_from_zero(self) -> None:
-        times = dict(zip(CONTENDERS, (120, 60, 5000, 30), strict=True))
+        times = dict(zip(SITUATIONS["slow"].contenders(), (120, 60, 5000, 30), strict=True))
         chart = ElementTree.fromstring(weightchart.svg({name: [answered_in(each)] for name, each in times.items()}))
 
         heights = [weightchart.BOTTOM - float(line.attrib["points"].split(",")[1]) for line in chart.findall("{*}polyline")]

@@ -12,7 +12,7 @@ WARM_UP = 2  # Seconds of visitors before the fault.
 WINDOW = 38  # Seconds whose requests count. A fault begins at second 0.
 RECOVERY_GOAL = 30
 
-ALONE, TUNED, RETRYING, STEERED = "roundrobin", "tuned", "tuned-retry", "outrider"
+ALONE, TUNED, RETRYING, STEERED, LISTED = "roundrobin", "tuned", "tuned-retry", "outrider", "outrider-listed"
 TUNING = "weight 100 check observe layer7 error-limit 2 on-error mark-down slowstart 20s"
 _PLAIN = ["balance roundrobin", "default-server check"]
 CONTENDERS = {
@@ -20,16 +20,28 @@ CONTENDERS = {
     TUNED: ["balance leastconn", f"default-server {TUNING}"],
     RETRYING: ["balance leastconn", f"default-server {TUNING} maxconn 4", "retry-on all-retryable-errors"],
     STEERED: _PLAIN,
+    LISTED: _PLAIN,
 }
 
 
 @dataclass(frozen=True)
+class Traffic:
+    rate: float = RATE
+    warm_up: int = WARM_UP
+    window: int = WINDOW
+
+
+BUSY, QUIET = Traffic(), Traffic(rate=1, warm_up=90, window=180)
+
+
+@dataclass(frozen=True)
 class Goal:
-    """Outrider's figure is at most `factor` times the rival's."""
+    """The contender's figure is at most `factor` times the rival's."""
 
     figure: Literal["failed", "mean", "p99"]
     factor: float
     rival: str
+    contender: str = STEERED
 
 
 @dataclass(frozen=True)
@@ -37,18 +49,28 @@ class Situation:
     name: str
     what: str
     goals: tuple[Goal, ...]
+    traffic: Traffic = BUSY
+    servers: int = SERVERS
     workers: int = 4
     affected: int = 1  # The fault is at so many servers, from the first on.
     slowdown: Callable[[float], float] = lambda _: 1  # Of the affected servers, by the second.
     slowdown_of_others: float = 1
+    stagger: float = 0  # Seconds by which each affected server is ahead of the one before.
+    hollow: bool = False  # An affected server answers 200 without the page.
     failing: float = 0  # The share of pages that an affected server answers with 500.
     gone_for: float = 0  # Seconds for which the first server refuses connections.
     times_recovery: bool = False  # The fault ends with the window, and the visitors go on.
 
+    def contenders(self) -> list[str]:
+        return [name for name in CONTENDERS if name != LISTED or any(goal.contender == LISTED for goal in self.goals)]
+
+    def body(self, server: int, second: float) -> bytes:
+        return b"none" if self.hollow and server < self.affected and self._lasts(second) else b"page"
+
     def factor(self, server: int, second: float) -> float:
         if not self._lasts(second):
             return 1
-        return self.slowdown(second) if server < self.affected else self.slowdown_of_others
+        return self.slowdown(second + server * self.stagger) if server < self.affected else self.slowdown_of_others
 
     def fails(self, server: int, second: float, luck: float) -> bool:
         return luck < self.failing and server < self.affected and self._lasts(second)
@@ -69,6 +91,17 @@ _ALL = [
     Situation("needed", "two are slow, and cannot be spared", _AS_GOOD, workers=2, affected=2, slowdown=lambda _: 3, slowdown_of_others=1.3),
     Situation("overload", "all are too few for 25 s", _HARMLESS, affected=SERVERS, slowdown=lambda second: 4.3 if second < 25 else 1),
     Situation("stall", "all wait for 3 s", _HARMLESS, affected=SERVERS, slowdown=lambda second: 20 if second < 3 else 1),
+    Situation(
+        "pauses",
+        "each pauses in turn",
+        (Goal("mean", 1.1, ALONE), Goal("mean", 1.1, ALONE, LISTED)),
+        workers=2,
+        affected=SERVERS,
+        slowdown=lambda second: 15 if second % 10 < 0.5 else 1.3,
+        stagger=2,
+    ),
+    Situation("broken", "one of three sends a wrong 200 at once", (Goal("failed", 1, ALONE),), servers=3, slowdown=lambda _: 0, hollow=True),
+    Situation("quiet", "one of two is slow, at a request a second", (Goal("mean", 0.7, ALONE),), QUIET, servers=2, workers=8, slowdown=lambda _: 5),
     Situation("well", "nothing is wrong", _HARMLESS, affected=0),
 ]
 SITUATIONS = {situation.name: situation for situation in _ALL}

@@ -33,9 +33,10 @@ class Record:
 
     visits: list[Visit]
     readings: list[Reading]
+    window: int = WINDOW
 
     def score(self) -> dict[str, float]:
-        return _score([visit for visit in self.visits if 0 <= visit.second < WINDOW])
+        return _score([visit for visit in self.visits if 0 <= visit.second < self.window])
 
     def recovery(self) -> float:
         """Seconds from the fault's end until the first server has an equal share and keeps it; infinite if that was not seen."""
@@ -76,12 +77,12 @@ def _median(records: list[Record], figure: str) -> float:
 
 
 def scores(records: Records) -> str:
-    rows = [[f"{name}: {SITUATIONS[name].what}", *(_cell(pools[contender]) for contender in CONTENDERS)] for name, pools in records.items()]
+    rows = [[f"{name}: {SITUATIONS[name].what}", *(_cell(pools.get(contender, [])) for contender in CONTENDERS)] for name, pools in records.items()]
     return figures.table(["failed / mean ms / p99 ms", *CONTENDERS], rows)
 
 
 def _cell(records: list[Record]) -> str:
-    return " / ".join(f"{_median(records, figure):,.0f}" for figure in ("failed", "mean", "p99"))
+    return " / ".join(f"{_median(records, figure):,.0f}" for figure in ("failed", "mean", "p99")) if records else ""
 
 
 def goals(records: Records) -> str:
@@ -95,7 +96,7 @@ def goals(records: Records) -> str:
 
 def _judge(situation: Situation, pools: dict[str, list[Record]]) -> list[tuple[str, str, bool]]:
     steered = pools[STEERED]
-    judged = [_compare(goal, _median(steered, goal.figure), _median(pools[goal.rival], goal.figure)) for goal in situation.goals]
+    judged = [_compare(goal, _median(pools[goal.contender], goal.figure), _median(pools[goal.rival], goal.figure)) for goal in situation.goals]
     if situation.times_recovery:
         seconds = figures.median([record.recovery() for record in steered])
         measured = f"{seconds:.1f} s" if math.isfinite(seconds) else f"over {RECOVERY_LIMIT} s"
@@ -111,4 +112,5 @@ def _compare(goal: Goal, ours: float, theirs: float) -> tuple[str, str, bool]:
     if not goal.factor:
         return "no failed request", f"{ours:g}", met
     ratio = f"{ours / theirs:.2f}" if theirs else f"{ours:g} against 0"
-    return f"{goal.figure} at most {goal.factor:g} times that of {goal.rival}", ratio, met
+    whose = "" if goal.contender == STEERED else f" of {goal.contender}"
+    return f"{goal.figure}{whose} at most {goal.factor:g} times that of {goal.rival}", ratio, met

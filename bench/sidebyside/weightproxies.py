@@ -1,4 +1,4 @@
-"""The contenders of the part `weights`: a HAProxy with a hand-written file each, and an Outrider beside one of them."""
+"""The contenders of the part `weights`: a HAProxy with a hand-written file each, and an Outrider beside two of them."""
 
 import contextlib
 import csv
@@ -9,7 +9,7 @@ from pathlib import Path
 from .eventloop import Loop
 from .haproxy import Runtime
 from .processes import Missed, await_that, free_port, running
-from .weightcases import CONTENDERS, SERVERS, Situation
+from .weightcases import CONTENDERS, LISTED, Situation
 from .weightfigures import Reading, Record
 from .weightservers import HEALTH_PATH, Server
 from .weightvisitors import Visitors
@@ -35,10 +35,10 @@ class Pool:
 
     def __init__(self, loop: Loop, contender: str, situation: Situation):
         self.contender, self.situation, self.port = contender, situation, free_port()
-        self.servers = [Server(loop, (f"{NETWORK}.{number + 1}", self.port), situation, number) for number in range(SERVERS)]
+        self.servers = [Server(loop, (f"{NETWORK}.{number + 1}", self.port), situation, number) for number in range(situation.servers)]
         self.addresses = ["{}:{}".format(*server.address) for server in self.servers]
         self.visitors = Visitors(loop, self.port)
-        self.record = Record(self.visitors.visits, [])
+        self.record = Record(self.visitors.visits, [], situation.traffic.window)
 
     def section(self) -> str:
         lines = [f"listen {self.situation.name}", f"bind 127.0.0.1:{self.port}", f"option httpchk GET {HEALTH_PATH}", *CONTENDERS[self.contender]]
@@ -65,17 +65,19 @@ class Proxy:
 
 
 class Sidecar:
-    """A running Outrider with its defaults."""
+    """A running Outrider with its defaults. It follows HAProxy by `--haproxy`, or has the servers listed in its own files."""
 
     def __init__(self, stack: contextlib.ExitStack, command: list[str], proxy: Proxy, logs: Path):
         self._command, self._directory, self._logs = command, proxy.directory, logs
-        services = "".join(f"  {pool.situation.name}: {{check: {{path: {HEALTH_PATH}}}, backends: {pool.addresses}}}\n" for pool in proxy.pools)
-        (proxy.directory / "services.yaml").write_text(f"version: 1\nhttp:\n{services}")
-        (proxy.directory / "watcher.yaml").write_text(
-            f"node: bench\nstate_dir: state\napi: {{listen: '127.0.0.1:{free_port()}'}}\n"
-            f"haproxy: {{socket: {proxy.runtime.path}, config: {proxy.file}}}\n"
-        )
-        self._process: subprocess.Popen[bytes] = stack.enter_context(running(self._with("run"), f"{logs}/outrider.log"))
+        name = proxy.directory.name
+        settings = f"node: bench\nstate_dir: state\napi: {{listen: '127.0.0.1:{free_port()}'}}\n"
+        if name == LISTED:
+            services = "".join(f"  {pool.situation.name}: {{check: {{path: {HEALTH_PATH}}}, backends: {pool.addresses}}}\n" for pool in proxy.pools)
+            (proxy.directory / "services.yaml").write_text(f"version: 1\nhttp:\n{services}")
+            settings += f"haproxy: {{socket: {proxy.runtime.path}, config: {proxy.file}}}\n"
+        (proxy.directory / "watcher.yaml").write_text(settings)
+        follow = [] if name == LISTED else ["--haproxy", proxy.runtime.path]
+        self._process: subprocess.Popen[bytes] = stack.enter_context(running(self._with("run") + follow, f"{logs}/{name}.log"))
 
     def await_steering(self, loop: Loop) -> None:
         await_that("Outrider steers HAProxy", lambda: "Steered" in self._status(loop), 120, self._process)
@@ -87,7 +89,7 @@ class Sidecar:
     def _status(self, loop: Loop) -> str:
         """Gives Outrider time for two checks of each server, and asks it. The servers keep answering meanwhile."""
         loop.run_until(time.monotonic() + 4)
-        output = self._logs / "status-at-start.log"
+        output = self._logs / f"status-at-start-{self._directory.name}.log"
         with running(self._with("status"), str(output)) as process:
             end = time.monotonic() + 60
             while process.poll() is None and time.monotonic() < end:

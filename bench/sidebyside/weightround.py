@@ -10,46 +10,55 @@ import math
 import tempfile
 import time
 from pathlib import Path
+from typing import NamedTuple
 
 from . import network
 from .eventloop import Loop
-from .weightcases import CONTENDERS, STEERED, WARM_UP, WINDOW, Situation
-from .weightfigures import HELD, RECOVERY_LIMIT
+from .weightcases import CONTENDERS, LISTED, STEERED, Situation, Traffic
+from .weightfigures import HELD, RECOVERY_LIMIT, Record
 from .weightproxies import NETWORK, Pool, Proxy, Sidecar
 from .weightvisitors import arrivals
 
 READINGS = 4  # A second, of the HAProxy that Outrider steers. The others are read once a second.
-LAST_SECOND = WINDOW + RECOVERY_LIMIT + HELD
 
 
-def play(scratch: str, logs: Path, command: list[str], situations: list[Situation], seed: int) -> tuple[list[Pool], list[float]]:
-    """Returns the pools with their records, and by how many seconds each request and answer was late."""
+class Round(NamedTuple):
+    records: dict[tuple[str, str], Record]  # By situation and contender.
+    lateness: list[float]  # By how many seconds each request and answer was late.
+
+
+def play(scratch: str, logs: Path, command: list[str], situations: list[Situation], seed: int) -> Round:
+    """Plays situations that have the same traffic."""
     with network.Lan("weights") as lan, lan.entered("weights"), contextlib.closing(Loop()) as loop, contextlib.ExitStack() as stack:
         lan.route(f"{NETWORK}.0/24", "weights")
         directory = Path(tempfile.mkdtemp(dir=scratch))
-        proxies = {name: Proxy(stack, directory / name, logs, [Pool(loop, name, one) for one in situations]) for name in CONTENDERS}
-        sidecar = Sidecar(stack, command, proxies[STEERED], logs)
-        sidecar.await_steering(loop)
+        pools = {name: [Pool(loop, name, one) for one in situations if name in one.contenders()] for name in CONTENDERS}
+        proxies = {name: Proxy(stack, directory / name, logs, some) for name, some in pools.items() if some}
+        sidecars = [Sidecar(stack, command, proxies[name], logs) for name in (STEERED, LISTED) if name in proxies]
+        for sidecar in sidecars:
+            sidecar.await_steering(loop)
         gc.disable()  # A collection would hold up every server.
         stack.callback(gc.enable)
-        load = _Load(loop, proxies, seed)
+        load = _Load(loop, proxies, situations[0].traffic, seed)
         load.run()
-        sidecar.require_running()
+        for sidecar in sidecars:
+            sidecar.require_running()
     for pool in load.pools:
         (logs / f"{pool.situation.name}-{pool.contender}.tsv").write_text(f"# Second 0 is {load.began.isoformat()}.\n{pool.record.series()}")
-    return list(load.pools), loop.lateness
+    return Round({(pool.situation.name, pool.contender): pool.record for pool in load.pools}, loop.lateness)
 
 
 class _Load:
     """Sends each request to all pools, and after the window only to those whose recovery is still being timed."""
 
-    def __init__(self, loop: Loop, proxies: dict[str, Proxy], seed: int):
+    def __init__(self, loop: Loop, proxies: dict[str, Proxy], traffic: Traffic, seed: int):
         self.pools = collections.deque(pool for proxy in proxies.values() for pool in proxy.pools)
-        self._loop, self._proxies = loop, proxies
+        self._loop, self._proxies, self._traffic = loop, proxies, traffic
+        self._last_second = traffic.window + RECOVERY_LIMIT + HELD
         self._recovering = [pool for pool in proxies[STEERED].pools if pool.situation.times_recovery]
-        self._arrivals = arrivals(seed, LAST_SECOND)
-        self._zero = time.monotonic() + WARM_UP
-        self.began = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=WARM_UP)
+        self._arrivals = arrivals(seed, traffic, self._last_second)
+        self._zero = time.monotonic() + traffic.warm_up
+        self.began = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=traffic.warm_up)
 
     def run(self) -> None:
         for pool in self.pools:
@@ -57,11 +66,11 @@ class _Load:
                 server.schedule_fault(self._zero)
         self._loop.lateness.clear()
         self._schedule_request()
-        for tick in itertools.count(-WARM_UP * READINGS):
+        for tick in itertools.count(-self._traffic.warm_up * READINGS):
             second = tick / READINGS
             self._loop.run_until(self._zero + second)
             self._look(second)
-            if second > WINDOW and not self._recovering and not any(pool.visitors.are_waiting() for pool in self.pools):
+            if second > self._traffic.window and not self._recovering and not any(pool.visitors.are_waiting() for pool in self.pools):
                 return
 
     def _look(self, second: float) -> None:
@@ -70,7 +79,7 @@ class _Load:
                 proxy.read_weights(second)
         for pool in self.pools:
             pool.visitors.give_up_overdue()
-        self._recovering = [pool for pool in self._recovering if second < LAST_SECOND and math.isinf(pool.record.recovery())]
+        self._recovering = [pool for pool in self._recovering if second < self._last_second and math.isinf(pool.record.recovery())]
 
     def _schedule_request(self) -> None:
         if arrival := next(self._arrivals, None):
@@ -78,6 +87,6 @@ class _Load:
 
     def _send(self, second: float, request: bytes) -> None:
         self.pools.rotate()  # No contender is always the first.
-        for pool in self.pools if second < WINDOW else self._recovering:
+        for pool in self.pools if second < self._traffic.window else self._recovering:
             pool.visitors.send(second, request)
         self._schedule_request()

@@ -1,16 +1,18 @@
 """What visitors get with Outrider's weights, beside the same HAProxy alone and beside one that was tuned by hand."""
 
 import argparse
+import multiprocessing
 import resource
 import time
 from collections.abc import Callable
+from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
 from . import figures, network, outrider, weightchart, weightfigures, weightround
 from .processes import Missed
-from .weightcases import CONTENDERS, GIVES_UP, PAGE, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
-from .weightproxies import Pool
+from .weightcases import GIVES_UP, PAGE, QUIET, RATE, SERVERS, SITUATIONS, TUNING, WINDOW, Situation
+from .weightround import Round
 
 # A round is starved if its requests and answers are later than half a page at p99, or once as late as a check's timeout.
 LATE_AT_P99, LATE_AT_MOST = PAGE / 2, 0.5
@@ -20,7 +22,8 @@ HOW = (
     f"Each contender has {SERVERS} servers with a queue each, and gets the same {RATE} requests a second for {WINDOW} s. A page takes "
     f"{1000 * PAGE:.0f} ms on average. A request fails without a 200 in {GIVES_UP} s, and the times are those of the good answers. "
     f"*roundrobin* is HAProxy alone without weights. *tuned* has `leastconn` and `{TUNING}`. *tuned-retry* adds `maxconn 4` and "
-    "`retry-on all-retryable-errors`. *outrider* is *roundrobin* with Outrider's defaults."
+    "`retry-on all-retryable-errors`. *outrider* is *roundrobin* with `outrider run --haproxy`, and *outrider-listed* has its servers in "
+    f"services.yaml. *quiet* lasts {QUIET.window} s."
 )
 
 
@@ -50,14 +53,9 @@ def measure(scratch: str, choice: Choice, say: Callable[[str], None]) -> str:
     resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors, descriptors))  # Each waiting visitor takes two.
     kept = Path(outrider.ROOT, "target", "weights", time.strftime("%Y%m%d-%H%M%S"))
     say(f"weights: the series and logs go to {kept}")
-    pools: list[Pool] = []
-    lateness: list[float] = []
-    for seed in choice.seeds:
-        for first in range(0, len(choice.situations), choice.at_once):
-            played, late = _punctual_round(scratch, kept, choice.command, choice.situations[first : first + choice.at_once], seed, say)
-            pools += played
-            lateness += late
-    records = _records(choice.situations, pools)
+    rounds = _rounds(scratch, kept, choice, say)
+    lateness = [late for one in rounds for late in one.lateness]
+    records = _records(choice.situations, rounds)
     note = f"Each figure is the median over these seeds: {', '.join(map(str, choice.seeds))}. {_how_late(lateness)}\n"
     tables = "\n".join([weightfigures.scores(records), weightfigures.goals(records), note])
     (kept / "tables.md").write_text(tables)
@@ -71,25 +69,40 @@ def is_starved(lateness: list[float]) -> bool:
     return figures.percentile(lateness, 0.99) > LATE_AT_P99 or max(lateness) > LATE_AT_MOST
 
 
-def _punctual_round(
-    scratch: str, kept: Path, command: list[str], some: list[Situation], seed: int, say: Callable[[str], None]
-) -> tuple[list[Pool], list[float]]:
+def _rounds(scratch: str, kept: Path, choice: Choice, say: Callable[[str], None]) -> list[Round]:
+    """The quiet rounds are long and need next to no CPU, so they all run beside the others."""
+    quiet = [one for one in choice.situations if one.traffic == QUIET]
+    busy = [one for one in choice.situations if one not in quiet]
+    groups = [busy[first : first + choice.at_once] for first in range(0, len(busy), choice.at_once)]
+    with ProcessPoolExecutor(len(choice.seeds), multiprocessing.get_context("spawn")) as background:
+        pending = [background.submit(_quiet_round, scratch, kept, choice.command, one.name, seed, say) for one in quiet for seed in choice.seeds]
+        rounds = [_punctual_round(scratch, kept, choice.command, some, seed, say) for seed in choice.seeds for some in groups]
+        return rounds + [one.result() for one in pending]
+
+
+def _quiet_round(scratch: str, kept: Path, command: list[str], name: str, seed: int, say: Callable[[str], None]) -> Round:
+    """Takes a name, because a situation's functions cannot be sent to another process."""
+    return _punctual_round(scratch, kept, command, [SITUATIONS[name]], seed, say)
+
+
+def _punctual_round(scratch: str, kept: Path, command: list[str], some: list[Situation], seed: int, say: Callable[[str], None]) -> Round:
     for attempt in range(1, TRIES + 1):
         logs = kept / "-".join([f"seed{seed}", *(situation.name for situation in some)])
         logs.mkdir(parents=True)
-        pools, lateness = weightround.play(scratch, logs, command, some, seed)
-        say(f"weights, seed {seed}. {_how_late(lateness)}\n{weightfigures.scores(_records(some, pools))}")
-        if not is_starved(lateness):
-            return pools, lateness
+        played = weightround.play(scratch, logs, command, some, seed)
+        say(f"weights, seed {seed}. {_how_late(played.lateness)}\n{weightfigures.scores(_records(some, [played]))}")
+        if not is_starved(played.lateness):
+            return played
         say("weights: that round was starved of CPU, and does not count")
         logs.rename(kept / f"starved{attempt}-{logs.name}")
     raise Missed(f"weights: a round was starved {TRIES} times. Use a quiet machine, or a lower --at-once.")
 
 
-def _records(some: list[Situation], pools: list[Pool]) -> weightfigures.Records:
-    records: weightfigures.Records = {situation.name: {contender: [] for contender in CONTENDERS} for situation in some}
-    for pool in pools:
-        records[pool.situation.name][pool.contender].append(pool.record)
+def _records(some: list[Situation], rounds: list[Round]) -> weightfigures.Records:
+    records: weightfigures.Records = {situation.name: {contender: [] for contender in situation.contenders()} for situation in some}
+    for one in rounds:
+        for (situation, contender), record in one.records.items():
+            records[situation][contender].append(record)
     return records
 
 

@@ -75,7 +75,7 @@ class Server:
         *requests, self._unread[connection] = (before + more).split(b"\r\n\r\n")
         for request in requests:
             second, status = self._workers.take(time.monotonic() - self._zero, *self._demand(request.split(b" ", 2)[1].decode()))
-            self._loop.at(self._zero + second, functools.partial(_answer, connection, status))
+            self._loop.at(self._zero + second, functools.partial(_answer, connection, status, self._situation.body(self._number, second)))
 
     def _demand(self, path: str) -> tuple[float, float]:
         if path == HEALTH_PATH:
@@ -85,6 +85,6 @@ class Server:
         return float(work), float(luck)
 
 
-def _answer(connection: socket.socket, status: int) -> None:
+def _answer(connection: socket.socket, status: int, body: bytes) -> None:
     with contextlib.suppress(OSError):  # The client may have left.
-        connection.send(b"HTTP/1.1 %d Done\r\nContent-Length: 4\r\n\r\npage" % status)
+        connection.send(b"HTTP/1.1 %d Done\r\nContent-Length: 4\r\n\r\n%s" % (status, body))

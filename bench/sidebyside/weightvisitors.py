@@ -8,18 +8,18 @@ import time
 from collections.abc import Iterator
 
 from .eventloop import Loop, receive
-from .weightcases import GIVES_UP, RATE, WARM_UP
+from .weightcases import GIVES_UP, Traffic
 from .weightfigures import Visit
 from .weightservers import draw_page
 
 
-def arrivals(seed: int, until: float) -> Iterator[tuple[float, bytes]]:
+def arrivals(seed: int, traffic: Traffic, until: float) -> Iterator[tuple[float, bytes]]:
     """The second and the text of each request."""
     chance = random.Random(seed)
-    second = chance.expovariate(RATE) - WARM_UP
+    second = chance.expovariate(traffic.rate) - traffic.warm_up
     while second < until:
         yield second, f"GET {draw_page(chance)} HTTP/1.1\r\nHost: bench.test\r\n\r\n".encode()
-        second += chance.expovariate(RATE)
+        second += chance.expovariate(traffic.rate)
 
 
 class Visitors:
@@ -57,9 +57,10 @@ class Visitors:
             return
         second, sent, answer = self._waiting[connection]
         answer += more
-        if answer.endswith(b"\r\n\r\npage"):
+        if answer.endswith((b"\r\n\r\npage", b"\r\n\r\nnone")):
             took = time.monotonic() - sent
-            self.visits.append(Visit(second, 1000 * took if answer.startswith(b"HTTP/1.1 200") and took <= GIVES_UP else None))
+            served = answer.startswith(b"HTTP/1.1 200") and answer.endswith(b"page") and took <= GIVES_UP
+            self.visits.append(Visit(second, 1000 * took if served else None))
             del self._waiting[connection]
             self._idle.append(connection)
         elif b"</html>" in answer:  # An error page of HAProxy's.
