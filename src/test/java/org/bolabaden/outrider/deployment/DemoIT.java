@@ -92,7 +92,7 @@ class DemoIT {
     /** Leaves out what differs from run to run: the figures, a weight's reason, which node is elected, and whether a check or Traefik notices a kill first. */
     private String withoutMeasurements(String text) {
         return text.replace(directory.toString(), "/tmp/demo")
-                .replaceAll("(weight_changed .*?) \\(.*", "$1")
+                .replaceAll("(weight_changed .*?): .*", "$1")
                 .replace(
                         "none, because node1 withdrew its copy before a check failed",
                         "backend_down demo.local 127.0.1.1:8000: up -> down")

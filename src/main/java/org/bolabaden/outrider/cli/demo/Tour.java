@@ -41,6 +41,7 @@ final class Tour {
     boolean run(DemoPrograms programs) throws IOException {
         out.print("Clients ask every node, and never retry. Weights, events and metrics are read from "
                 + witness.node().name() + ".");
+        out.print("Its metrics are at http://" + witness.node().api() + "/metrics");
         try {
             step("Every node serves every name.", Optional.empty(), this::serveAllNames);
             step("A backend slows down, and its weight falls.", programs.whyNoWeights(), this::slowBackendDown);

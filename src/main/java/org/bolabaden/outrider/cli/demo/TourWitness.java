@@ -53,12 +53,10 @@ record TourWitness(DemoNode node) {
     }
 
     private static String line(JsonNode event) {
-        String detail = event.hasNonNull("to")
+        // Not every step of a weight has an event, so its number may be outdated.
+        String detail = event.hasNonNull("to") && !event.path("event").asText().equals("weight_changed")
                 ? event.path("from").asText() + " -> " + event.path("to").asText()
                 : event.path("reason").asText();
-        if (event.path("event").asText().equals("weight_changed")) {
-            detail += " (" + event.path("reason").asText() + ")";
-        }
         return Stream.of("event", "service", "backend")
                 .filter(event::hasNonNull)
                 .map(field -> event.path(field).asText())
