@@ -37,7 +37,7 @@ final class SimulatedBalancer {
 
         PoolMember news(boolean local, boolean tellsWaiting) {
             SlidingMean now = new SlidingMean(responses, 0, Math.ceilDiv(sum, Math.clamp(responses, 1, 512)));
-            ResponseTimes times = now.since(read);
+            ResponseTimes times = now.since(read, 0, 1);
             PoolMember news = new PoolMember(
                     id,
                     local,

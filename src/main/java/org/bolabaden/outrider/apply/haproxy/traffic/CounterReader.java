@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
@@ -20,12 +22,14 @@ import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
 final class CounterReader {
     // With more moved backends than this, all servers are read in one table, which also keeps the question short.
     private static final int MOST_BACKENDS = 100;
+    private static final Pattern THREAD_GROUPS = Pattern.compile("\nNbThreadGroups: (\\d{1,4})");
 
     private final RuntimeSocket socket;
     private Map<String, Backend> backends = Map.of();
     private Set<String> servers = Set.of();
     private Map<String, ServerCounters> last = Map.of();
     private Optional<WorkerInfo> worker = Optional.empty();
+    private int threadGroups = 1;
 
     private record Backend(long id, ServerCounters sums) {}
 
@@ -77,12 +81,20 @@ final class CounterReader {
         return worker;
     }
 
+    /** Returns that worker's number of thread groups; 1 if it does not say. */
+    int threadGroups() {
+        return threadGroups;
+    }
+
     private List<String> table(String question) throws IOException {
         return statistics(socket.tables("show info", question));
     }
 
     private List<String> statistics(List<List<String>> answers) throws UnreadableReplyException {
-        worker = Optional.of(WorkerInfo.parse(String.join("\n", answers.getFirst())));
+        String info = String.join("\n", answers.getFirst());
+        worker = Optional.of(WorkerInfo.parse(info));
+        Matcher groups = THREAD_GROUPS.matcher(info);
+        threadGroups = groups.find() ? Integer.parseInt(groups.group(1)) : 1;
         return answers.getLast();
     }
 

@@ -80,7 +80,12 @@ public final class PassiveChecks implements Stage {
             before = Map.of();
         }
         long took = System.nanoTime() - began;
-        responses.read(earlier, before, applier.reading().bound(), Instant.now().minusNanos(took));
+        responses.read(
+                earlier,
+                before,
+                applier.reading().bound(),
+                reader.threadGroups(),
+                Instant.now().minusNanos(took));
         unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
         // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
         long quicker = Math.min(took, tookBefore);

@@ -30,8 +30,10 @@ public record ServerCounters(
         long connectErrors,
         long responseErrors,
         boolean inRotation,
-        ResponseCounts responses,
+        HttpCounters responses,
         SlidingMean time) {
+    static final ServerCounters NONE = new ServerCounters(0, 0, 0, 0, 0, 0, false, HttpCounters.NONE, SlidingMean.NONE);
+
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
 
@@ -61,21 +63,31 @@ public record ServerCounters(
                 !status.startsWith("DRAIN")
                         && !status.startsWith("MAINT")
                         && !row.text("weight").equals("0"),
-                http ? responses(row) : ResponseCounts.NONE,
+                http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http
                         ? new SlidingMean(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
                         : SlidingMean.NONE);
     }
 
     /**
-     * Reads a server's response counts. HAProxy counts status codes when the headers arrive, and each attempt to
-     * connect as a session.
+     * Returns the server's totals with what has happened since an earlier reading of the same worker.
+     *
+     * <p>HAProxy has no figure for the requests that wait for a response, and some requests end without a trace in the server's row. So
+     * no more can wait than the server has sessions.
+     *
+     * @param hop true for the PROXY hop, which retries only failures: there a retried request stays unanswered
      */
-    private static ResponseCounts responses(TableRow row) {
-        long answered =
-                row.number("hrsp_1xx") + row.number("hrsp_2xx") + row.number("hrsp_3xx") + row.number("hrsp_4xx");
-        long failed = row.number("hrsp_5xx") + row.number("eresp") + row.number("econ");
-        return new ResponseCounts(
-                answered, failed, 0, row.number("stot") - answered - failed - row.number("hrsp_other"));
+    ResponseCounts addTo(ResponseCounts totals, ServerCounters earlier, boolean hop, int threadGroups) {
+        HttpCounters grown = responses.since(earlier.responses);
+        long interim = responses.hasInterimResponses() ? grown.informational() : 0;
+        long upgraded = grown.informational() - interim;
+        long unfinished = Math.max(0, totals.waiting() + grown.unfinished() - upgraded + (hop ? grown.retried() : 0));
+        long waiting = hop ? unfinished : Math.min(unfinished, sessions);
+        return totals.plus(new ResponseCounts(
+                grown.answered() + upgraded,
+                grown.failed(),
+                Math.clamp(grown.aborted(), 0, unfinished - waiting),
+                waiting - totals.waiting(),
+                time.since(earlier.time, interim, threadGroups)));
     }
 }

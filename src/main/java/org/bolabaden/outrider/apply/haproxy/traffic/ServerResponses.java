@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
-import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /** Adds up what each backend's visitors got, from successive readings of HAProxy's counters. One thread writes, and any may read. */
 final class ServerResponses {
     private final TrafficListener listener;
     private final Published<Optional<Map<BackendId, ResponseCounts>>> counts = new Published<>(Optional.empty());
-    private Optional<Map<BackendId, ResponseCounts>> last = Optional.empty();
+    private Map<String, ResponseCounts> byServer = Map.of();
     private Instant lastAt = Instant.EPOCH;
 
     ServerResponses(TrafficListener listener) {
@@ -25,29 +25,28 @@ final class ServerResponses {
             Map<String, ServerCounters> earlier,
             Map<String, ServerCounters> now,
             Map<String, BackendId> bound,
+            int threadGroups,
             Instant at) {
-        Map<BackendId, ResponseCounts> next = new HashMap<>();
-        Map<BackendId, ResponseCounts> sums = new HashMap<>(last.orElse(Map.of()));
+        Map<BackendId, ResponseCounts> byBackend = new HashMap<>();
+        Map<String, ResponseCounts> totals = new HashMap<>();
         now.forEach((server, counters) -> {
-            BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);
+            BackendId backend = counters.responses().equals(HttpCounters.NONE) ? null : bound.get(server);
             if (backend != null) {
                 ServerCounters before = earlier.getOrDefault(server, counters);
-                if (counters.responses().answered() > before.responses().answered()) {
+                boolean anew = counters.responses().isBelow(before.responses());
+                ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
+                ResponseCounts total =
+                        counters.addTo(old, anew ? ServerCounters.NONE : before, HopNames.isOne(server), threadGroups);
+                if (total.answered() > old.answered()) {
                     listener.answered(backend, lastAt);
                 }
-                boolean newWorker = counters.time().responses() < before.time().responses();
-                if (newWorker) {
-                    sums.remove(backend);
-                }
-                ResponseTimes added = counters.time().since(newWorker ? SlidingMean.NONE : before.time());
-                next.merge(backend, counters.responses().with(added), ResponseCounts::plus);
+                totals.put(server, total);
+                byBackend.merge(backend, total, ResponseCounts::plus);
             }
         });
-        next.replaceAll((backend, counts) -> counts.with(
-                sums.getOrDefault(backend, ResponseCounts.NONE).times().plus(counts.times())));
-        last = now.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(next);
+        byServer = totals;
         lastAt = at;
-        counts.set(last);
+        counts.set(now.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(byBackend));
         listener.counted();
     }
 

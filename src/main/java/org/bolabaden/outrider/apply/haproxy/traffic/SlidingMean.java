@@ -16,18 +16,26 @@ public record SlidingMean(long responses, long rejections, long millis) {
     // TIME_STATS_SAMPLES in HAProxy's source; its manual says 1,024. Of fewer responses it shows the plain mean.
     private static final int WINDOW = 512;
 
-    /** Returns the times of the responses since an earlier reading of the same worker. */
-    public ResponseTimes since(SlidingMean earlier) {
-        long count = responses - earlier.responses;
-        long window = Math.min(responses, WINDOW);
-        long sliding = Math.min(count, responses - window);
-        // The part of the new mean that the new responses make up.
-        double part = 1
-                - Math.pow(1 - 1.0 / WINDOW, (double) sliding)
-                        * Math.min(earlier.responses, WINDOW)
-                        / Math.max(1, window);
-        double sum = (double) count * earlier.millis
-                + (millis - earlier.millis) * (count == 0 ? (double) window : count / part);
-        return new ResponseTimes(count, rejections - earlier.rejections, sum / 1e3, window / 2e3);
+    /**
+     * Returns the times of the responses since an earlier reading of the same worker.
+     *
+     * @param interim how many of them were interim responses, which HAProxy counts but does not time
+     * @param threadGroups how many groups of threads count the responses apart
+     */
+    public ResponseTimes since(SlidingMean earlier, long interim, int threadGroups) {
+        // Each group lets the mean slide only after 512 responses of its own. Until all do, it is inflated.
+        if (threadGroups > 1 && responses > WINDOW && earlier.responses < 1.25 * WINDOW * threadGroups) {
+            return ResponseTimes.NONE;
+        }
+        long count = Math.max(0, responses - earlier.responses - interim);
+        long sliding = Math.min(count, responses - window());
+        double kept = Math.pow(1 - 1.0 / WINDOW, (double) sliding);
+        double added = (double) (millis * window()) - kept * (double) (earlier.millis * earlier.window());
+        double sum = count == 0 ? added : added * count / (kept * (count - sliding) + WINDOW * (1 - kept));
+        return new ResponseTimes(count, rejections - earlier.rejections, sum / 1e3, window() / 2e3);
+    }
+
+    private long window() {
+        return Math.min(responses, WINDOW);
     }
 }

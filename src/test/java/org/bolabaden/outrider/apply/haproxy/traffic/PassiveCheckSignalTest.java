@@ -11,19 +11,18 @@ import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.junit.jupiter.api.Test;
 
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
     private static final ServerCounters BEFORE =
-            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
+            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE);
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                        new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
@@ -31,7 +30,7 @@ class PassiveCheckSignalTest {
     void risingResponseErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                        new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, HttpCounters.NONE, SlidingMean.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
@@ -39,7 +38,7 @@ class PassiveCheckSignalTest {
     void requestsWithoutAByteInReturnAreAStall() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                        new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
@@ -47,18 +46,16 @@ class PassiveCheckSignalTest {
     void answeredTrafficTriggersNoCheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                        new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeTriggersNoCheck() {
-        ServerCounters idle =
-                new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
+        ServerCounters idle = new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE);
 
         assertThat(PassiveCheckSignal.between(
-                        idle,
-                        new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                        idle, new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
                 .isEmpty();
     }
 
@@ -70,7 +67,7 @@ class PassiveCheckSignalTest {
     @Test
     void anotherWorkerBeginsAnew() {
         assertThat(PassiveCheckSignal.between(
-                        BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, ResponseCounts.NONE, SlidingMean.NONE)))
+                        BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, HttpCounters.NONE, SlidingMean.NONE)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -107,9 +104,8 @@ class PassiveCheckSignalTest {
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
         ServerCounters failing =
-                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE, SlidingMean.NONE);
-        ServerCounters out =
-                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, ResponseCounts.NONE, SlidingMean.NONE);
+                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, HttpCounters.NONE, SlidingMean.NONE);
+        ServerCounters out = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, HttpCounters.NONE, SlidingMean.NONE);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 
