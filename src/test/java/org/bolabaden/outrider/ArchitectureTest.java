@@ -49,11 +49,11 @@ class ArchitectureTest {
             .importPackages("org.bolabaden.outrider");
 
     /**
-     * The groups of the picture, each of which imports only those before it. So the sources ({@code config}, {@code health},
-     * {@code fleet}) know neither the plan nor an applier, and no applier knows {@code report}.
+     * The groups of the picture, each of which imports only those before it. So the health checks do not know the plan, the
+     * plan does not know the fleet, and no applier knows {@code report}.
      */
     private static final List<String> GROUPS =
-            List.of("support", "config", "health", "fleet", "plan", "apply", "report", "sidecar", "cli");
+            List.of("support", "config", "health", "plan", "fleet", "apply", "report", "sidecar", "cli");
 
     private static final Pattern WRITING = anyOf(
             ROOT + "support.files.(AtomicFile|DraftDirectory|DurableDirectory)",
@@ -86,6 +86,23 @@ class ArchitectureTest {
                 .toList();
 
         assertThat(wrong).isEmpty();
+    }
+
+    /** CONTRIBUTING.md names these packages. */
+    @Test
+    void theCoreDoesNotImportTheFleet() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideInAnyPackage(
+                        ROOT + "support..",
+                        ROOT + "config..",
+                        ROOT + "health..",
+                        ROOT + "plan..",
+                        ROOT + "apply.haproxy..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT + "fleet..")
+                .check(CLASSES);
     }
 
     @Test

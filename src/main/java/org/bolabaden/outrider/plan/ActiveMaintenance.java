@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 
 /** Which maintenance windows concern a backend: those of its service and those of its node. */
-final class ActiveMaintenance {
+public final class ActiveMaintenance {
     private ActiveMaintenance() {}
 
     /**
@@ -22,7 +22,7 @@ final class ActiveMaintenance {
      * @param until when it closes
      * @param reason what it is for
      */
-    record Open(Instant until, Optional<String> reason) {
+    public record Open(Instant until, Optional<String> reason) {
         @Override
         public String toString() {
             return "maintenance until " + until.truncatedTo(ChronoUnit.SECONDS)
@@ -42,7 +42,8 @@ final class ActiveMaintenance {
     }
 
     /** Returns the open window that drains the backend now, if there is one. */
-    static Optional<Open> draining(Registry registry, Backend backend, List<MaintenanceWindow> ofService, Instant now) {
+    public static Optional<Open> draining(
+            Registry registry, Backend backend, List<MaintenanceWindow> ofService, Instant now) {
         List<MaintenanceWindow> ofNode = ofNode(registry, backend);
         if (ofService.isEmpty() && ofNode.isEmpty()) {
             // Nearly all backends have no maintenance window. Returning early matters, since each plan asks about every

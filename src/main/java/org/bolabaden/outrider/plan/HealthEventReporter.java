@@ -3,6 +3,7 @@ package org.bolabaden.outrider.plan;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -10,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -25,7 +26,7 @@ public final class HealthEventReporter implements Stage {
     private final EventSink events;
     private final Supplier<Registry> registry;
     private final Supplier<Drains> drains;
-    private final Supplier<GoneNames> gone;
+    private final Supplier<Set<ServiceName>> ended;
     private final HealthTracker health;
     private final InstantSource clock;
     private final HealthEvents healthEvents = new HealthEvents();
@@ -36,13 +37,13 @@ public final class HealthEventReporter implements Stage {
             EventSink events,
             Supplier<Registry> registry,
             Supplier<Drains> drains,
-            Supplier<GoneNames> gone,
+            Supplier<Set<ServiceName>> ended,
             HealthTracker health,
             InstantSource clock) {
         this.events = events;
         this.registry = registry;
         this.drains = drains;
-        this.gone = gone;
+        this.ended = ended;
         this.health = health;
         this.clock = clock;
     }
@@ -125,7 +126,7 @@ public final class HealthEventReporter implements Stage {
                         .filter(BackendVerdict::alive)
                         .isPresent(),
                 now,
-                gone.get().ended().keySet());
+                ended.get());
     }
 
     private boolean is(BackendId backend, BackendVerdict.Status status) {

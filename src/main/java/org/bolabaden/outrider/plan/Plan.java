@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.outliers.Rotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -19,14 +18,14 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  * @param sequence counts up with each plan of this process; it is drawn before the plan's inputs are read
  * @param services the services by name, in the registry's order
  * @param forwarding what the proxies need for discovered routes, as the registry has it
- * @param routing the passed names, and the files beside the rendered ones
+ * @param fleet the passed names, and the files beside the rendered ones
  * @param closed the services whose visitors get the maintenance page, also those that have no container now
  */
 public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
         Forwarding forwarding,
-        PlannedRouting routing,
+        FleetPart fleet,
         Map<ServiceName, SiteClosure> closed)
         implements Rotation {
     /** The plan before anything is known. */
@@ -37,13 +36,13 @@ public record Plan(
     }
 
     /** Creates a plan in which no site is closed. */
-    public Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, PlannedRouting routing) {
-        this(sequence, services, forwarding, routing, Map.of());
+    public Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, FleetPart fleet) {
+        this(sequence, services, forwarding, fleet, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
     public Plan(long sequence, Map<ServiceName, ServicePlan> services) {
-        this(sequence, services, Forwarding.NONE, PlannedRouting.NONE);
+        this(sequence, services, Forwarding.NONE, FleetPart.NONE);
     }
 
     @Override
@@ -53,17 +52,17 @@ public record Plan(
 
     /** Returns this plan with other plans for its services. */
     public Plan with(Map<ServiceName, ServicePlan> others) {
-        return new Plan(sequence, others, forwarding, routing, closed);
+        return new Plan(sequence, others, forwarding, fleet, closed);
     }
 
     /** Returns this plan under another number, and without any lowered weight. */
     public Plan atFullWeights(long next) {
         Map<ServiceName, ServicePlan> full = new LinkedHashMap<>(services);
         full.replaceAll((_, service) -> service.atFullWeights());
-        return new Plan(next, full, forwarding, routing, closed);
+        return new Plan(next, full, forwarding, fleet, closed);
     }
 
-    Plan with(PlannedRouting other) {
+    public Plan with(FleetPart other) {
         return new Plan(sequence, services, forwarding, other, closed);
     }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.observe.LabelSet;
@@ -85,7 +85,7 @@ public record PlanMetrics(
                 .flatMap(service -> service.backends().stream())
                 .toList();
         backends(out, backends);
-        services(out, services, shown.routing().passed());
+        services(out, services, shown.fleet().healthyCopies());
         checks(out, backends, clock.instant());
     }
 
@@ -116,18 +116,14 @@ public record PlanMetrics(
         backends.forEach(one -> one.in(out).is(one.served().serving(one.server()) ? 1 : 0));
     }
 
-    private static void services(MetricsWriter out, List<OneService> services, List<PassedService> passed) {
+    private static void services(MetricsWriter out, List<OneService> services, Map<ServiceName, Long> passed) {
         out.gauge(
                 "outrider_service_healthy_backends",
                 "Backends of the service that are judged fit to serve, and that their proxy has not taken out.");
         services.forEach(service -> service.in(out)
                 .is(service.backends().stream().filter(OneBackend::up).count()));
-        // A drained copy counts as healthy, so that planned work raises no alert.
-        passed.forEach(name -> out.sample()
-                .labels(LabelSet.ofService(name.service().name().value()))
-                .is(name.copies().all().stream()
-                        .filter(copy -> copy.status() == BackendVerdict.Status.UP || copy.drained())
-                        .count()));
+        passed.forEach((name, healthy) ->
+                out.sample().labels(LabelSet.ofService(name.value())).is(healthy));
         out.gauge("outrider_service_panic", "1 while too few backends are up, so that all serve as if they were.");
         services.forEach(service -> service.in(out).is(service.plan().panic().isPresent() ? 1 : 0));
         out.gauge("outrider_service_muted", "1 while the events of all its backends are muted.");

@@ -20,7 +20,7 @@ public record PlanUpdate(
      */
     public boolean sameAs(PlanUpdate other) {
         return plan.services().equals(other.plan.services())
-                && plan.routing().equals(other.plan.routing())
+                && plan.fleet().equals(other.plan.fleet())
                 && running.equals(other.running)
                 && undecided == other.undecided;
     }

@@ -16,11 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
@@ -64,15 +61,9 @@ public final class Planner {
     /**
      * The registry and settings in force, with the rest of the routing decision that made them.
      *
-     * @param removed true if the fleet has removed this node, which then gives up a floating address as a drained node does
+     * @param fleet returns that rest under the drains in force
      */
-    public record Routed(Configuration running, PlannedRouting routing, boolean removed) {
-
-        /** Returns the part of a decision that the plan takes. */
-        public static Routed of(Routing decision, boolean removed) {
-            return new Routed(decision.running(), decision.planned(), removed);
-        }
-    }
+    public record Routed(Configuration running, Function<Drains, FleetPart> fleet) {}
 
     /**
      * A plan, and when another could be due although nothing happens.
@@ -126,20 +117,13 @@ public final class Planner {
                 .anyMatch(one -> one == null || one.verdict().status() == BackendVerdict.Status.UNVERIFIED);
         return new Made(
                 new PlanUpdate(
-                        outliers.applied(decision.plan()).with(withDrain(routed, drains)),
+                        outliers.applied(decision.plan()).with(routed.fleet().apply(drains)),
                         running,
                         undecided,
                         byTime,
                         lookedAt,
                         causedAt),
                 again);
-    }
-
-    private static PlannedRouting withDrain(Routed routed, Drains drains) {
-        NodeSettings settings = routed.running().settings();
-        boolean drained = routed.removed()
-                || drains.ofNode(name -> routed.running().registry().isSelf(name, settings.node()));
-        return routed.routing().with(routed.routing().files().withDrain(settings.stateDir(), drained));
     }
 
     /**
@@ -192,7 +176,7 @@ public final class Planner {
                         sequence,
                         services,
                         input.registry().forwarding(),
-                        PlannedRouting.NONE,
+                        FleetPart.NONE,
                         input.drains().at(input.now()).closures()),
                 new PlanCarryOver(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));

@@ -18,12 +18,12 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerContact;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
+import org.bolabaden.outrider.fleet.routing.CheckedCopies;
 import org.bolabaden.outrider.fleet.routing.LastDiscovered;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.drain.ClockSteps;
 import org.bolabaden.outrider.health.drain.DrainStage;
-import org.bolabaden.outrider.plan.CheckedCopies;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.apply.haproxy.desired.RuntimeAddresses;
 import org.bolabaden.outrider.apply.render.OutputStage;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -23,7 +24,7 @@ class FilesSubscriber {
     @Incoming(PlanChannel.PLANS)
     void follow(PlanUpdate update) {
         Plan plan = update.plan();
-        if (plan.routing().recovering()) {
+        if (PlannedRouting.of(plan).recovering()) {
             // The files that serve have more than this plan knows.
             return;
         }
@@ -35,6 +36,6 @@ class FilesSubscriber {
                                 .map(actual -> RuntimeAddresses.complete(plan, actual))
                                 .orElse(plan),
                         update.undecided(),
-                        plan.routing().awaitsNodes()));
+                        PlannedRouting.of(plan).awaitsNodes()));
     }
 }

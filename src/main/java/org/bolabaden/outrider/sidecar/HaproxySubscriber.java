@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -32,7 +33,7 @@ class HaproxySubscriber {
      * the sessions to one that stands by.
      */
     private Plan certain(Plan plan) {
-        if (!plan.routing().recovering()) {
+        if (!PlannedRouting.of(plan).recovering()) {
             return plan;
         }
         Map<ServiceName, ServicePlan> written = new LinkedHashMap<>(plan.services());

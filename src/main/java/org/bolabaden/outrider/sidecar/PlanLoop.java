@@ -38,9 +38,9 @@ final class PlanLoop {
         this.builder = new Planner(
                 new Planner.Sources(
                         stages.planned()::begin,
-                        () -> Planner.Routed.of(
-                                stages.discovery().routing(),
-                                stages.peers().membership().isRemoved()),
+                        () -> stages.discovery()
+                                .routing()
+                                .forPlan(stages.peers().membership().isRemoved()),
                         stages.health(),
                         stages.primaries()::primaries,
                         stages.drains()::settle,

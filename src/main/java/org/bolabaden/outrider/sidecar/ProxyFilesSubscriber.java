@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.sidecar;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
@@ -18,6 +19,8 @@ class ProxyFilesSubscriber {
     @Incoming(PlanChannel.PLANS)
     void follow(PlanUpdate update) {
         stages.proxyFiles()
-                .follow(update.plan().sequence(), update.plan().routing().files());
+                .follow(
+                        update.plan().sequence(),
+                        PlannedRouting.of(update.plan()).files());
     }
 }

@@ -142,7 +142,13 @@ class SidecarWiring {
                         events,
                         configuration::services,
                         configuration.drains()::inForce,
-                        () -> configuration.discovery().routing().planned().gone(),
+                        () -> configuration
+                                .discovery()
+                                .routing()
+                                .planned()
+                                .gone()
+                                .ended()
+                                .keySet(),
                         checks.health(),
                         clock),
                 primaries,

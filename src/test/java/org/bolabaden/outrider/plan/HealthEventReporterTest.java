@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -19,7 +20,6 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -59,8 +59,8 @@ class HealthEventReporterTest {
             new NobodyElsewhere(),
             CheckPacing.CLOSE,
             ExtraChecks.NONE);
-    private final HealthEventReporter reports = new HealthEventReporter(
-            events::add, () -> registry, () -> Drains.NONE, () -> GoneNames.NONE, board, () -> now);
+    private final HealthEventReporter reports =
+            new HealthEventReporter(events::add, () -> registry, () -> Drains.NONE, Set::of, board, () -> now);
 
     HealthEventReporterTest() {
         board.replace(registry.backends());

@@ -37,9 +37,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
@@ -54,6 +52,7 @@ import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.plan.FleetPart;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
@@ -125,7 +124,7 @@ public final class SimulatedSidecar {
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(
-                machine, () -> running().registry(), drains::inForce, () -> GoneNames.NONE, board, machine.clock());
+                machine, () -> running().registry(), drains::inForce, Set::of, board, machine.clock());
         driver = new SimulatedDriver(
                 new SimulatedDriver.Surroundings(
                         machine.worker(),
@@ -151,7 +150,7 @@ public final class SimulatedSidecar {
         maker = new Planner(
                 new Planner.Sources(
                         () -> ++sequence,
-                        () -> new Planner.Routed(running(), PlannedRouting.NONE, false),
+                        () -> new Planner.Routed(running(), _ -> FleetPart.NONE),
                         board,
                         machine::primaries,
                         drains::settle,

@@ -14,6 +14,9 @@ import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.FleetPart;
+import org.bolabaden.outrider.plan.Plan;
 
 /**
  * The part of a routing decision that travels in the plan, beside the services.
@@ -34,11 +37,41 @@ public record PlannedRouting(
         OwnFiles files,
         boolean awaitsNodes,
         boolean recovering,
-        GoneNames gone) {
+        GoneNames gone)
+        implements FleetPart {
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE =
             new PlannedRouting(NameTable.EMPTY, List.of(), List.of(), OwnFiles.NONE, false, false, GoneNames.NONE);
+
+    /** Returns the routing that travels in the plan. */
+    public static PlannedRouting of(Plan plan) {
+        return plan.fleet() instanceof PlannedRouting routing ? routing : NONE;
+    }
+
+    @Override
+    public List<Relayed> relayed() {
+        return relays.stream()
+                .flatMap(relay -> relay.turn().stream()
+                        .map(turn -> new Relayed(
+                                relay.backend(),
+                                relay.name().serviceNames().getFirst(),
+                                relay.links().stream().map(Relay.Link::node).toList(),
+                                turn)))
+                .toList();
+    }
+
+    /** A drained copy counts as healthy, so that planned work raises no alert. */
+    @Override
+    public Map<ServiceName, Long> healthyCopies() {
+        Map<ServiceName, Long> healthy = new LinkedHashMap<>();
+        passed.forEach(name -> healthy.put(
+                name.service().name(),
+                name.copies().all().stream()
+                        .filter(copy -> copy.status() == BackendVerdict.Status.UP || copy.drained())
+                        .count()));
+        return healthy;
+    }
 
     /** Returns a copy with these passed names. */
     public PlannedRouting with(List<PassedService> others) {

@@ -3,11 +3,13 @@ package org.bolabaden.outrider.fleet.routing;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.docker.ContainerChange;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.plan.Planner;
 
 /**
  * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
@@ -35,5 +37,19 @@ public record Routing(
                 .flatMap(NodeContainers::states)
                 .map(ContainerStates::changes)
                 .orElse(List.of());
+    }
+
+    /**
+     * Returns the part of this decision that the plan takes.
+     *
+     * @param removed true if the fleet has removed this node, which then gives up a floating address as a drained node does
+     */
+    public Planner.Routed forPlan(boolean removed) {
+        NodeSettings settings = running.settings();
+        return new Planner.Routed(running, drains -> {
+            boolean drained =
+                    removed || drains.ofNode(name -> running.registry().isSelf(name, settings.node()));
+            return planned.with(planned.files().withDrain(settings.stateDir(), drained));
+        });
     }
 }

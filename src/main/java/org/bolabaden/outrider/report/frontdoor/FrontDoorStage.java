@@ -21,6 +21,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -180,7 +181,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                     ServedName.of(update.plan(), update.running().settings().traefik()),
                     ProxyAddresses.authorities(update.running()),
                     ServedName.toLookUp(update.plan(), update.running().settings()),
-                    update.plan().routing().passed().stream()
+                    PlannedRouting.of(update.plan()).passed().stream()
                             .filter(PassedService::isPassedOn)
                             .map(passed -> passed.copies().name().toString())
                             .collect(Collectors.toSet()));

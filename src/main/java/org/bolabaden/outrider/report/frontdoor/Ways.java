@@ -9,10 +9,11 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.routing.WantedServices;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.plan.WantedServices;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
 import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
@@ -55,8 +56,8 @@ final class Ways {
             }
             all.addAll(ways);
         }
-        traefik.ifPresent(
-                proxy -> proxy.ofOtherNames(plan.routing(), byHost.keySet()).forEach(all::add));
+        traefik.ifPresent(proxy ->
+                proxy.ofOtherNames(PlannedRouting.of(plan), byHost.keySet()).forEach(all::add));
         return settings.healthChecks().frontDoor().isPresent()
                 ? all
                 : all.stream().map(Ways::switchedOff).toList();

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -95,7 +96,7 @@ final class NameFaults {
     }
 
     private Stream<Facts.OfName> here(Stream<NameFault> faults) {
-        Set<String> ended = plan.routing().gone().ended().values().stream()
+        Set<String> ended = PlannedRouting.of(plan).gone().ended().values().stream()
                 .map(gone -> gone.name().host())
                 .collect(Collectors.toSet());
         return faults.filter(fault -> !hasEnded(fault, ended)).map(fault -> at(self, fault));
@@ -104,7 +105,7 @@ final class NameFaults {
     /** The proxies keep a removed or forgotten host for a while, but its certificate and its router are no longer wanted. */
     private boolean hasEnded(NameFault fault, Set<String> endedHosts) {
         return endedHosts.contains(fault.host())
-                && plan.routing().names().forHost(fault.host()).isEmpty();
+                && PlannedRouting.of(plan).names().forHost(fault.host()).isEmpty();
     }
 
     private Stream<NameFault> ofOrders() {

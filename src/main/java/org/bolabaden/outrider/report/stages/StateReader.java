@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.watch.CopyCondition;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
@@ -101,9 +102,12 @@ final class StateReader {
                                         .condition(backend.id())
                                         .equals(Optional.of(CopyCondition.STARTING)))
                                 .map(backend -> StartingCopies.note(backend.id().service(), backend.node(), now)),
-                        plan.routing().gone().all().stream()
+                        PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> gone.missing().isStarting()
-                                        && !plan.routing().gone().dead().contains(gone.node()))
+                                        && !PlannedRouting.of(plan)
+                                                .gone()
+                                                .dead()
+                                                .contains(gone.node()))
                                 .map(gone -> StartingCopies.note(gone.service(), gone.node(), now)))
                 .distinct()
                 .toList();

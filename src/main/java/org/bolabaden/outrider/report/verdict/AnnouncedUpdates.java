@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.LabelRequests;
 import org.bolabaden.outrider.fleet.docker.UpdateNote;
 import org.bolabaden.outrider.fleet.gone.Absence;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -22,7 +23,7 @@ public final class AnnouncedUpdates {
         UpdateNote.read(reports.stream().flatMap(Set::stream))
                 .forEach((note, requests) ->
                         names(plan, new LabelRequests(requests)).forEach(name -> steps.putIfAbsent(name, note)));
-        plan.routing().gone().all().stream()
+        PlannedRouting.of(plan).gone().all().stream()
                 .filter(gone -> gone.isDown() && gone.missing().absence() == Absence.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));
         return steps;
@@ -35,10 +36,10 @@ public final class AnnouncedUpdates {
                                 .map(ServicePlan::service)
                                 .filter(asked::make)
                                 .map(service -> service.name().value()),
-                        plan.routing().passed().stream()
+                        PlannedRouting.of(plan).passed().stream()
                                 .filter(one -> asked.name(one.copies().name().host()))
                                 .map(one -> one.service().name().value()),
-                        plan.routing().gone().all().stream()
+                        PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> asked.include(
                                         gone.name().asker(), gone.name().host()))
                                 .map(gone -> gone.service().value()),

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.WantedName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -129,7 +130,7 @@ final class NameEvidence {
 
     /** The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a certificate. */
     private Stream<WantedName> rowsWithoutService() {
-        List<WantedName> rows = state.plan().routing().names().rows().stream()
+        List<WantedName> rows = PlannedRouting.of(state.plan()).names().rows().stream()
                 .filter(row -> row.node().isPresent() && row.source() != WantedName.Source.TLS_DOMAINS)
                 .filter(row -> !row.host().isEmpty() && !byName.containsKey(row.host()))
                 .toList();

@@ -9,6 +9,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -27,7 +28,7 @@ record ServiceFacts(NodeState state) {
         return Stream.concat(
                         state.plan().services().values().stream()
                                 .map(service -> service(service, state.proxies().served(service))),
-                        state.plan().routing().passed().stream().map(this::passed))
+                        PlannedRouting.of(state.plan()).passed().stream().map(this::passed))
                 .toList();
     }
 

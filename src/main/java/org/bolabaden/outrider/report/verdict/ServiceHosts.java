@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Tells which host names belong to which services. Pure. */
@@ -31,7 +32,9 @@ public final class ServiceHosts {
         BiConsumer<String, Service> add = (host, service) ->
                 all.computeIfAbsent(host, _ -> new ArrayList<>()).add(service);
         plan.services().values().forEach(one -> of(one.service()).forEach(host -> add.accept(host, one.service())));
-        plan.routing().passed().forEach(one -> add.accept(one.copies().name().host(), one.service()));
+        PlannedRouting.of(plan)
+                .passed()
+                .forEach(one -> add.accept(one.copies().name().host(), one.service()));
         return all;
     }
 }

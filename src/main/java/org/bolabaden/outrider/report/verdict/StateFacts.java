@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -64,7 +65,7 @@ final class StateFacts {
         Map<String, Boolean> drained = new HashMap<>();
         BiConsumer<String, String> copy = (name, node) -> drained.merge(name, away.contains(node), Boolean::logicalAnd);
         services.forEach(service -> service.backends().forEach(backend -> copy.accept(service.name(), backend.node())));
-        state.plan().routing().gone().all().stream()
+        PlannedRouting.of(state.plan()).gone().all().stream()
                 .filter(gone -> !gone.isEnded())
                 .forEach(gone -> copy.accept(gone.service().value(), gone.node().value()));
         drained.values().removeIf(all -> !all);
@@ -78,7 +79,7 @@ final class StateFacts {
                                 .map(ServicePlan::service)
                                 .filter(service -> service.route().isPresent())
                                 .map(service -> service.name().value()),
-                        state.plan().routing().passed().stream()
+                        PlannedRouting.of(state.plan()).passed().stream()
                                 .map(passed -> passed.service().name().value()))
                 .flatMap(Function.identity())
                 .collect(Collectors.toSet());

@@ -87,7 +87,7 @@ public final class RenderedHaproxy implements AutoCloseable {
     Plan render(String services) throws Exception {
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n" + services);
         Plan open = plan(files().registry(settings));
-        Plan plan = new Plan(1, open.services(), open.forwarding(), open.routing(), closed);
+        Plan plan = new Plan(1, open.services(), open.forwarding(), open.fleet(), closed);
         Renderer renderer = new Renderer();
         Files.writeString(
                 directory.resolve("tcp.cfg"),

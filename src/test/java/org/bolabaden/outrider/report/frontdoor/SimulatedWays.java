@@ -13,6 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.PassedRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
@@ -87,7 +88,7 @@ public final class SimulatedWays {
                 update.running(),
                 labels,
                 fates,
-                update.plan().routing().passed().stream()
+                PlannedRouting.of(update.plan()).passed().stream()
                         .map(passed -> passed.copies().name().toString())
                         .collect(Collectors.toMap(name -> name, passingOn::contains)),
                 List.of());

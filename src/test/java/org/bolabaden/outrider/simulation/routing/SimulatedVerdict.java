@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -50,7 +51,7 @@ final class SimulatedVerdict {
         Map<String, Condition> conditions = Verdict.of(state, Set.of()).services();
         Stream.concat(
                         plan.services().values().stream().map(ServicePlan::service),
-                        plan.routing().passed().stream().map(PassedService::service))
+                        PlannedRouting.of(plan).passed().stream().map(PassedService::service))
                 .filter(service -> conditions.get(service.name().value()) == Condition.WELL && !isServed(service))
                 .findFirst()
                 .ifPresent(service -> {

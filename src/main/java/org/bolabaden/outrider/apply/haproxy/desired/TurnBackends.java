@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
+import org.bolabaden.outrider.plan.FleetPart;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
@@ -25,20 +25,12 @@ public final class TurnBackends {
     public static Map<String, SinglePrimaryBackends.Pool> of(Plan plan) {
         Map<String, SinglePrimaryBackends.Pool> pools = new HashMap<>();
         plan.forwarding().listener().ifPresent(listener -> {
-            plan.routing().relays().forEach(relay -> add(relay, pools));
+            for (FleetPart.Relayed relay : plan.fleet().relayed()) {
+                pools.put(relay.backend(), pool(relay.service(), relay.nodes().stream(), relay.turn()));
+            }
             plan.services().values().forEach(service -> add(service.service(), listener, pools));
         });
         return pools;
-    }
-
-    private static void add(Relay relay, Map<String, SinglePrimaryBackends.Pool> pools) {
-        relay.turn()
-                .ifPresent(turn -> pools.put(
-                        relay.backend(),
-                        pool(
-                                relay.name().serviceNames().getFirst(),
-                                relay.links().stream().map(Relay.Link::node),
-                                turn)));
     }
 
     private static void add(

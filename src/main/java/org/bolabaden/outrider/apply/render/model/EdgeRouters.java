@@ -20,6 +20,7 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
@@ -38,7 +39,7 @@ final class EdgeRouters {
 
     private EdgeRouters(Plan plan, NodeSettings.Traefik settings, TraefikRouters beside) {
         this.forwarding = plan.forwarding();
-        this.gone = plan.routing().gone();
+        this.gone = PlannedRouting.of(plan).gone();
         this.settings = settings;
         this.takenNames = beside.takenNames();
         this.forms = beside.forms();

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.HopShare;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -76,7 +77,9 @@ final class HopModels {
                         .filter(service -> service.copies().standsIn())
                         .flatMap(service -> webSockets(service, listener))
                         .toList(),
-                plan.routing().relays().stream().map(TurnsModel.Passed::of).toList());
+                PlannedRouting.of(plan).relays().stream()
+                        .map(TurnsModel.Passed::of)
+                        .toList());
     }
 
     private static Stream<HopModel.Backend> webSockets(Service service, Forwarding.Listener listener) {

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
@@ -129,7 +130,7 @@ record MaintenanceModels(
 
     /** Returns the rules of the names that anything asks for below a pattern. */
     private Stream<String> wantedBelow(ClaimedHost pattern) {
-        return plan.routing().names().rows().stream()
+        return PlannedRouting.of(plan).names().rows().stream()
                 .map(row -> new ClaimedHost(row.host()))
                 .filter(host -> host.isFull() && !host.equals(pattern) && pattern.covers(host.text()))
                 .map(host -> HostPatterns.matcher(host).text());

@@ -4,6 +4,7 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.drain.TargetParser;
 import org.bolabaden.outrider.plan.Plan;
@@ -42,14 +43,14 @@ final class AskedService {
         if (plan.services().values().stream().anyMatch(one -> one.service().isCalled(asked))) {
             return Optional.empty();
         }
-        return plan.routing().passed().stream()
+        return PlannedRouting.of(plan).passed().stream()
                 .filter(name -> name.isCalled(asked))
                 .findFirst();
     }
 
     /** Returns the end of a message that tells what asks for the host in vain, or that no container does. */
     private static String refusals(String asked, Stages stages) {
-        String refusals = stages.plan().routing().names().forHost(asked.replaceFirst("[:/].*", "")).stream()
+        String refusals = PlannedRouting.of(stages.plan()).names().forHost(asked.replaceFirst("[:/].*", "")).stream()
                 .flatMap(
                         row -> row.refusal().map(why -> "; " + row.description() + " asks for it, but " + why).stream())
                 .distinct()

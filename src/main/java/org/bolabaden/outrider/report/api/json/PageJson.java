@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -166,7 +167,7 @@ public final class PageJson {
                             plan.services().values().stream()
                                     .filter(one -> asked.test(one.service()))
                                     .map(this::row),
-                            plan.routing().passed().stream()
+                            PlannedRouting.of(plan).passed().stream()
                                     .filter(one -> asked.test(one.service()))
                                     .map(this::passedRow))
                     .toList();

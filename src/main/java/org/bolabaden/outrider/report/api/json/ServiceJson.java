@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -181,7 +182,7 @@ public final class ServiceJson {
         return Stream.concat(
                         all.services().values().stream()
                                 .map(plan -> service(plan, health, proxies, stages, accesses, details)),
-                        all.routing().passed().stream().map(passed -> PassedServiceJson.of(passed, details)))
+                        PlannedRouting.of(all).passed().stream().map(passed -> PassedServiceJson.of(passed, details)))
                 .toList();
     }
 

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.plan;
+package org.bolabaden.outrider.fleet.routing;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -12,10 +12,10 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.ownership.Place;
-import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.ActiveMaintenance;
 
 /** Tells the routing what this node's checks, drains and windows say of the copies that take turns. Pure. */
 public final class CheckedCopies {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.plan;
+package org.bolabaden.outrider.fleet.routing;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,8 +14,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
  * Turns the services that the proxies have into those that the operator wants, for the verdict, the API and the metrics. The two differ
@@ -27,7 +28,7 @@ public final class WantedServices {
 
     /** Returns the plan without the services that have ended, and with a service without backends for each other gone name. */
     public static Plan of(Plan plan) {
-        PlannedRouting routing = plan.routing();
+        PlannedRouting routing = PlannedRouting.of(plan);
         GoneNames gone = routing.gone();
         if (gone.all().isEmpty()) {
             return plan;
