@@ -14,6 +14,7 @@ import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
 import org.bolabaden.outrider.fleet.watch.ContainerWatch;
 import org.bolabaden.outrider.health.followed.FollowedChecks;
 import org.bolabaden.outrider.health.followed.ProxyReport;
+import org.bolabaden.outrider.health.followed.WrittenFalls;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -38,9 +39,10 @@ record CheckStages(
         OwnChecks counts,
         ReplicaWatch replicas,
         StandbyWatch standbys,
-        FollowedChecks followed) {
+        FollowedChecks followed,
+        WrittenFalls falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
-    private record Results(HealthTracker health, RecentChecks recent, OwnChecks counts, ReplicaWatch replicas)
+    private record Results(ProbeListener health, RecentChecks recent, OwnChecks counts, ReplicaWatch replicas)
             implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
@@ -77,11 +79,12 @@ record CheckStages(
         ReplicaWatch replicas = new ReplicaWatch(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
+        WrittenFalls falls = new WrittenFalls(health);
         StandbyWatch standbys = new StandbyWatch(
                 health::of,
                 port -> later.engine()
                         .probePatiently(port, port.check().schedule().timeout()),
-                new Results(health, recent, counts, replicas));
+                new Results(falls, recent, counts, replicas));
         FollowedChecks followed = new FollowedChecks(standbys, context.clock());
         ContainerWatch watch = new ContainerWatch(
                 configuration.discovery(),
@@ -101,7 +104,8 @@ record CheckStages(
                 context.events());
         CheckSharingStage sharing = new CheckSharingStage(context.vertx(), health, engine, configuration::running);
         return new CheckStages(
-                addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed);
+                addresses, engine, watch, health, recent, witnesses, sharing, counts, replicas, standbys, followed,
+                falls);
     }
 
     /** Makes one check beside the schedule, which does not count as a visitor either. */
@@ -115,6 +119,7 @@ record CheckStages(
     /** Takes what HAProxy says of its servers. */
     void reported(Map<BackendId, ProxyReport> reports) {
         standbys.reported(reports, Instant.now());
+        health.checkedByUsersHaproxy(falls.reported(reports));
         followed.reported(reports).forEach(engine::probeSoon);
     }
 }

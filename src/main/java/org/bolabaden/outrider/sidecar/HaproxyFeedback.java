@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.desired.ServersInUse;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
@@ -106,6 +107,7 @@ final class HaproxyFeedback implements Stage, TrafficListener {
             metrics.suspected(signal);
             if (signal == PassiveCheckSignal.CONNECT_ERRORS) {
                 checking.followed().connectionFailed(backend);
+                checking.falls().connectionFailed(backend);
             }
             checking.engine().suspect(backend, checks.consecutiveFailures(), checks.succession());
         }
@@ -119,5 +121,9 @@ final class HaproxyFeedback implements Stage, TrafficListener {
     @Override
     public void counted() {
         stages.get().outliers().onHaproxyRead();
+        stages.get()
+                .haproxy()
+                .flatMap(HaproxyStage::responses)
+                .ifPresent(counts -> checking.falls().counted(counts).forEach(checking.engine()::probeSoon));
     }
 }

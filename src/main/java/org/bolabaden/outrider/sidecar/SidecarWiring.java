@@ -260,7 +260,7 @@ class SidecarWiring {
         List<Stage> all = new ArrayList<>(List.of(new YoungHeap(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
-        all.addAll(List.of(checks.standbys(), checks.followed()));
+        all.addAll(List.of(checks.standbys(), checks.followed(), checks.falls()));
         following(context, configuration.haproxy(), feedback).ifPresent(all::add);
         all.addAll(List.of(checks.recent(), checks.replicas(), checks.engine(), checks.watch(), checks.witnesses()));
         stages.haproxy().map(HaproxyStage::passiveChecks).ifPresent(all::add);

@@ -121,8 +121,7 @@ final class FollowedFarm implements AutoCloseable {
         return sidecar.environment("OUTRIDER_API_LISTEN", "127.0.0.1:" + sidecar.port())
                 .environment(
                         "OUTRIDER_STATE_DIR", directory.resolve(name + "-state").toString())
-                .environment("OUTRIDER_HEALTH_CHECKS_INTERVAL", "500ms")
-                .environment("OUTRIDER_HEALTH_CHECKS_FLAP", "off");
+                .environment("OUTRIDER_HEALTH_CHECKS_INTERVAL", "500ms");
     }
 
     static Artefact.Ended type(Sidecar sidecar, String... command) {

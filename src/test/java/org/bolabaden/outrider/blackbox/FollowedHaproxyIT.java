@@ -69,13 +69,13 @@ class FollowedHaproxyIT {
     }
 
     @Test
-    void theFilesOwnCheckTakesAServerOutAndTheBackupWaits() {
+    void theFilesOwnCheckTakesAServerOutOnceClientsFailAndTheBackupWaits() {
         awaitTheFilesSpread();
         farm.web.getFirst().answer(503);
-        sidecar.awaitEvent(
-                "backend_down", event -> event.path("reason").asText().contains("status:503"));
         soon(() -> assertThat(visits(farm.webPort))
                 .containsOnlyKeys(farm.web.get(1).toString()));
+        sidecar.awaitEvent(
+                "backend_down", event -> event.path("reason").asText().contains("status:503"));
         farm.web.getFirst().answer(200);
         awaitTheFilesSpread();
     }

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
@@ -143,6 +144,11 @@ public final class HaproxyStage implements Stage, CauseSource {
                 .orElse(Map.of());
     }
 
+    /** Returns the health checks in the user's files, as far as these have been read. */
+    public WrittenChecks writtenChecks() {
+        return applier.comparison().map(Comparison::checks).orElse(WrittenChecks.NONE);
+    }
+
     /** Returns true if HAProxy was asked and does not answer. */
     public boolean isSilent() {
         return applier.reading().isSilent();
@@ -191,13 +197,16 @@ public final class HaproxyStage implements Stage, CauseSource {
         return passiveChecks.responses();
     }
 
-    /** Returns true if the service's backend hashes its clients or has an order, so that its weights must stay. */
+    /** Returns true if the service's backend hashes its clients, has an order or has an operator's weight, so that its weights must stay. */
     public boolean keepsWeights(ServiceName service) {
         return applier.reading()
                 .statistics()
                 .flatMap(read -> Optional.ofNullable(read.binding().backends().get(service))
                         .map(read.state().backendStats()::get))
-                .filter(backend -> !UserWrittenBackends.spreads(backend.algorithm()))
+                .filter(backend -> !UserWrittenBackends.spreads(backend.algorithm())
+                        || applier.comparison()
+                                .filter(last -> last.weightedByOthers().contains(backend.proxy()))
+                                .isPresent())
                 .isPresent();
     }
 

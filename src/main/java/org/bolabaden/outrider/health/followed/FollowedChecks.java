@@ -80,7 +80,10 @@ public final class FollowedChecks implements ProbeListener, Stage {
             ProxyReport last = before.get(id);
             boolean news = last == null
                     ? now.declines()
-                    : !last.equals(now) && (members.containsKey(id) || last.declines() != now.declines());
+                    : !last.equals(now)
+                            && (members.containsKey(id)
+                                    || last.declines() != now.declines()
+                                    || last.isCheckedDown() != now.isCheckedDown());
             if (news) {
                 changed.add(id);
             }

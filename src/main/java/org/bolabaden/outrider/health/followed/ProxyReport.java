@@ -1,11 +1,18 @@
 package org.bolabaden.outrider.health.followed;
 
+import java.util.Optional;
+
 /**
  * What HAProxy says of one server.
  *
  * @param said the last result of HAProxy's check, for operators; empty unless it failed
+ * @param check the pace of that check; empty unless it runs, and the user has written it
  */
-public record ProxyReport(State state, Answer answer, Question question, String said) {
+public record ProxyReport(State state, Answer answer, Question question, String said, Optional<WrittenCheck> check) {
+    public ProxyReport(State state, Answer answer, Question question, String said) {
+        this(state, answer, question, said, Optional.empty());
+    }
+
     /** Whether HAProxy uses the server. */
     public enum State {
         UP,

@@ -20,6 +20,9 @@ final class ServerEvidence {
     // After a needless connection, HAProxy's failures cause no other for this long.
     private static final Duration QUIET = Duration.ofSeconds(30);
 
+    // A longer outage is HAProxy's to end, since an open port does not show that an application is ready.
+    private static final Duration SHORT_OUTAGE = Duration.ofSeconds(10);
+
     private boolean reached;
     private boolean understood;
     private boolean failing;
@@ -27,6 +30,7 @@ final class ServerEvidence {
     // True from a failure that Outrider saw until HAProxy's check passes again. HAProxy's report is the older one then.
     private boolean ahead;
     private Instant needlessAt = Instant.MIN;
+    private Instant failingSince = Instant.MIN;
 
     boolean wasReached() {
         return reached;
@@ -55,8 +59,16 @@ final class ServerEvidence {
         doubted = false;
         reached |= connected;
         understood |= own.passed();
+        failingSince = failing ? failingSince : own.at();
+        boolean brief = Duration.between(failingSince, own.at()).abs().compareTo(SHORT_OUTAGE) < 0;
+        if (!brief
+                && own.failure().filter(FailureReason::isWrongAnswer).isPresent()
+                && report.answer() == ProxyReport.Answer.PASSED) {
+            // The server tells the two checks apart, as a rate limit does.
+            understood = false;
+        }
         failing = !own.passed() && (connected ? understood : reached);
-        ahead |= failing;
+        ahead = brief && (ahead || failing);
         return failing ? own : reported(own, report);
     }
 

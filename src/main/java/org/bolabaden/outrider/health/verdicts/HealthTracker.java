@@ -62,6 +62,8 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final Set<Asked> passed = new HashSet<>();
     private final Set<BackendId> passing = new HashSet<>();
     private volatile Judgement judgement;
+    private volatile boolean flapWritten;
+    private volatile Set<BackendId> checkedByUsersHaproxy = Set.of();
 
     /**
      * The settings by which verdicts are made and checks are paced.
@@ -80,10 +82,6 @@ public final class HealthTracker implements ProbeListener, Stage {
                     new CheckInterval(settings.fastInterval(), settings.jitter(), rules.slowPace()),
                     rules.flap(),
                     rules.isolation().isPresent());
-        }
-
-        BackendHealth.Rules rules(boolean elsewhere, FailureWeight weight) {
-            return new BackendHealth.Rules(thresholds, flap, guarded && elsewhere, weight);
         }
     }
 
@@ -178,8 +176,24 @@ public final class HealthTracker implements ProbeListener, Stage {
         return new FailureWeight(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
     }
 
+    /** In a hand-written haproxy.cfg, {@code fall} and {@code rise} are the damping that the user has chosen. */
+    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, FailureWeight weight) {
+        boolean damped = flapWritten || (backend.followed().isEmpty() && !checkedByUsersHaproxy.contains(backend.id()));
+        return new BackendHealth.Rules(
+                judgement.thresholds(),
+                damped ? judgement.flap() : Optional.empty(),
+                judgement.guarded() && elsewhere,
+                weight);
+    }
+
+    /** Sets the backends that have a health check in a hand-written haproxy.cfg. */
+    public void checkedByUsersHaproxy(Set<BackendId> backends) {
+        checkedByUsersHaproxy = backends;
+    }
+
     @Override
     public void configure(Configuration running) {
+        flapWritten = running.settings().healthChecks().judgement().flapWritten();
         configure(Judgement.of(running.settings().healthChecks()));
         replace(
                 running.registry().backends(),
@@ -225,7 +239,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         }
         FailureWeight weight = result.passed() ? FailureWeight.FULL : failureWeight(backend);
         BackendHealth after = busyWatch.review(
-                backend, before, before.after(result, now, judgement.rules(elsewhere, weight)), result, now);
+                backend, before, before.after(result, now, rules(backend, elsewhere, weight)), result, now);
         put(backend, before, after);
         if (elsewhere && (after.failedWithoutEvidence() || before.failedWithoutEvidence())) {
             watch.judged(id, after, now, this::hosts);
@@ -299,7 +313,7 @@ public final class HealthTracker implements ProbeListener, Stage {
             BackendHealth before = health.get(id);
             Backend backend = listed.get(id);
             if (before != null && backend != null) {
-                put(backend, before, before.heard(evidence, now, judgement.rules(true, failureWeight(backend))));
+                put(backend, before, before.heard(evidence, now, rules(backend, true, failureWeight(backend))));
             }
         }
         watch.onReachable(evidence, now, id -> {

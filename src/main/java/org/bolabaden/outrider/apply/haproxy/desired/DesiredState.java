@@ -47,8 +47,18 @@ public record DesiredState(List<Pool> pools) {
      * @param surplus the servers that must be removed
      * @param exclusive whether at most one server may have sessions
      * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
+     * @param unlisted the weights of a hand-written backend's other servers, which keep their shares when the pool is scaled
      */
-    public record Pool(List<Server> servers, List<ServerRef> surplus, boolean exclusive, boolean handWritten) {
+    public record Pool(
+            List<Server> servers,
+            List<ServerRef> surplus,
+            boolean exclusive,
+            boolean handWritten,
+            Map<ServerRef, Weight> unlisted) {
+        public Pool(List<Server> servers, List<ServerRef> surplus, boolean exclusive, boolean handWritten) {
+            this(servers, surplus, exclusive, handWritten, Map.of());
+        }
+
         public Pool {
             servers = List.copyOf(servers);
             surplus = List.copyOf(surplus);
@@ -204,19 +214,26 @@ public record DesiredState(List<Pool> pools) {
                             || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), followed);
             }
-            boolean unlisted = members.getOrDefault(backend, List.of()).stream()
-                    .anyMatch(server ->
-                            server.serving() && !found.containsKey(server.ref()) && !backups.test(server.ref()));
+            List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
             UserWrittenBackends written = new UserWrittenBackends(
-                    List.copyOf(found.values()), whole == null ? "" : whole.algorithm(), unlisted);
+                    List.copyOf(found.values()),
+                    whole == null ? "" : whole.algorithm(),
+                    all.stream()
+                            .collect(Collectors.partitioningBy(server -> backups.test(server.ref())))
+                            .values(),
+                    foreignWeights);
             return new Pool(
                     servers.stream()
                             .map(server -> asWritten(server, found.get(server.ref()), written, service.exclusive()))
                             .toList(),
                     leftOver,
                     service.exclusive(),
-                    true);
+                    true,
+                    all.stream()
+                            .map(ServerState::ref)
+                            .filter(ref -> !service.exclusive() && !found.containsKey(ref) && !leftOver.contains(ref))
+                            .collect(Collectors.toMap(ref -> ref, written::weight)));
         }
 
         /** Returns the service's servers that exist in HAProxy, in the plan's order. */
@@ -255,7 +272,7 @@ public record DesiredState(List<Pool> pools) {
             return (checkedElsewhere ? server.with(Caveat.LEFT_TO_HAPROXY) : server)
                     .with(
                             server.admin(),
-                            exclusive ? primaryWeight(server, found.state()) : written.weight(found),
+                            exclusive ? primaryWeight(server, found.state()) : written.weight(server.ref()),
                             stays ? Optional.empty() : server.address());
         }
 

@@ -100,9 +100,10 @@ final class LastServers {
                 && now.admin() == Admin.READY
                 && !server.is(Caveat.FORBIDDEN)
                 && !server.is(Caveat.DRAINED)) {
-            return server.asIfUp(new Weight(now.weight() == 0 ? now.initialWeight() : now.weight()));
+            return server.asIfUp(server.weight().value() == 0 ? new Weight(now.initialWeight()) : server.weight());
         }
-        return now.serving() ? server.with(now.admin(), new Weight(now.weight()), server.address()) : server;
+        Weight weight = pool.handWritten() && server.weight().value() > 0 ? server.weight() : new Weight(now.weight());
+        return now.serving() ? server.with(now.admin(), weight, server.address()) : server;
     }
 
     private static Pool held(Pool pool, ActualState actual) {
@@ -117,6 +118,6 @@ final class LastServers {
                 .filter(ref -> !awaited
                         || actual.server(ref).filter(ServerState::serving).isEmpty())
                 .toList();
-        return new Pool(servers, surplus, false, pool.handWritten());
+        return new Pool(servers, surplus, false, pool.handWritten(), pool.unlisted());
     }
 }

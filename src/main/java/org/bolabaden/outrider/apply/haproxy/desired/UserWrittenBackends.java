@@ -1,13 +1,16 @@
 package org.bolabaden.outrider.apply.haproxy.desired;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -23,8 +26,9 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  * all servers must when Outrider is gone. The server on this node is preferred only if the file has no order of its
  * own.
  *
- * <p>Most files give every server the weight 1, which cannot be lowered. So while one server has only a share, all weights are raised by
- * one factor, unless that would take the visitors from a server whose weight is not ours to set.
+ * <p>The weights of a pool are ours as a whole, or not at all. While one server has only a share, all get the {@link WeightScale}, also those
+ * that are down or unlisted, since HAProxy may use them at any time. No share applies beside a weight of an operator's or an agent's, unless
+ * that is 0, which means the same on every scale. The {@code backup} servers are a pool of their own.
  */
 public final class UserWrittenBackends {
     // The algorithms that spread sessions by weight alone. The others keep a client on one server, or have an order.
@@ -35,7 +39,7 @@ public final class UserWrittenBackends {
     private final boolean spreads;
     private final boolean localFirst;
     private final boolean registryTells;
-    private final int scale;
+    private final Map<ServerRef, Weight> weights = new HashMap<>();
 
     /**
      * One server's plan, its state in HAProxy, and whether it is a {@code backup}.
@@ -49,21 +53,53 @@ public final class UserWrittenBackends {
      *
      * @param servers the plan's servers that exist in HAProxy
      * @param algorithm the backend's balancing algorithm; empty if unknown
-     * @param unlisted true if a server that the plan lacks gets visitors there too
+     * @param pools all of the backend's servers: the active ones, and the backups
+     * @param foreign the servers whose weights an operator or an agent has set
      */
-    UserWrittenBackends(List<Found> servers, String algorithm, boolean unlisted) {
+    UserWrittenBackends(
+            List<Found> servers, String algorithm, Collection<List<ServerState>> pools, Set<ServerRef> foreign) {
         this.servers = servers;
         this.spreads = spreads(algorithm);
         this.localFirst = mayPrefer();
         this.registryTells = registryTells();
-        boolean raised = spreads
-                && !unlisted
-                && servers.stream().anyMatch(server -> server.plan().share().isPresent())
-                && servers.stream()
-                        .noneMatch(server -> server.foreign() && server.state().serving());
-        this.scale = raised
-                ? Weight.scaleFor(servers.stream().mapToInt(this::full).max().orElseThrow())
-                : 1;
+        Map<ServerRef, Percent> shares = new HashMap<>();
+        pools.forEach(pool -> pool.forEach(server -> weights.put(server.ref(), new Weight(server.initialWeight()))));
+        for (Found server : servers) {
+            weights.put(server.state().ref(), full(server));
+            server.plan()
+                    .share()
+                    .filter(_ -> spreads && !standsBy(server))
+                    .ifPresent(share -> shares.put(server.state().ref(), share.percent()));
+        }
+        pools.forEach(pool -> scale(pool, shares, foreign));
+    }
+
+    private void scale(List<ServerState> pool, Map<ServerRef, Percent> shares, Set<ServerRef> foreign) {
+        Map<ServerState, Double> wanted = new HashMap<>();
+        for (ServerState server : pool) {
+            int full = weight(server.ref()).value();
+            if (foreign.contains(server.ref()) && fixesTheScale(server)) {
+                return;
+            }
+            if (full > 0 && !foreign.contains(server.ref())) {
+                wanted.put(
+                        server,
+                        full
+                                * Math.max(
+                                        1,
+                                        shares.getOrDefault(server.ref(), Percent.FULL)
+                                                .points())
+                                / 100.0);
+            }
+        }
+        if (wanted.keySet().stream().anyMatch(server -> shares.containsKey(server.ref()))) {
+            weights.putAll(WeightScale.of(wanted));
+        }
+    }
+
+    /** Returns true if this server's weight, which is not ours, would get another meaning if the others were scaled. */
+    public static boolean fixesTheScale(ServerState foreign) {
+        return foreign.weight() > 0 || foreign.agentConfigured();
     }
 
     public static boolean spreads(String algorithm) {
@@ -87,29 +123,29 @@ public final class UserWrittenBackends {
         return server.plan().backend().local();
     }
 
-    /** Returns the weight that a server of this hand-written backend should have. */
-    Weight weight(Found server) {
-        ServerPlan plan = server.plan();
-        if (plan.backend().followed().isPresent() && plan.backend().weight().value() == 0) {
-            return new Weight(server.state().initialWeight());
-        }
-        if (plan.weight().value() == 0) {
-            return Weight.ZERO;
-        }
-
-        if (localFirst && plan.role() == Role.FALLBACK) {
-            return LEAST;
-        }
-        if (!spreads || server.foreign()) {
-            return new Weight(full(server));
-        }
-        return plan.share().map(WeightShare::percent).orElse(Percent.FULL).of(new Weight(scale * full(server)));
+    /** Returns the weight that a server of this backend should have, whether or not it is in service. */
+    Weight weight(ServerRef server) {
+        return Objects.requireNonNull(weights.get(server));
     }
 
-    private int full(Found server) {
-        return localFirst || registryTells
-                ? server.plan().backend().weight().value()
-                : server.state().initialWeight();
+    private Weight full(Found server) {
+        ServerPlan plan = server.plan();
+        Weight written = new Weight(server.state().initialWeight());
+        Weight listed = plan.backend().weight();
+        if (plan.admin() == ServerPlan.Admin.READY && plan.weight().value() == 0) {
+            return plan.backend().followed().isPresent() && listed.value() == 0 ? written : Weight.ZERO;
+        }
+        if (standsBy(server)) {
+            return LEAST;
+        }
+        return localFirst || registryTells ? listed : written;
+    }
+
+    private boolean standsBy(Found server) {
+        return localFirst
+                && (server.plan().admin() == ServerPlan.Admin.READY
+                        ? server.plan().role() == Role.FALLBACK
+                        : !isLocal(server));
     }
 
     /** Returns true if a server on this node can be preferred without changing what the user's file is meant to do. */

@@ -85,7 +85,7 @@ public final class FollowStage implements Stage, CauseSource {
     }
 
     private synchronized void report(ActualState now) {
-        ProxyReports reader = new ProxyReports(now);
+        ProxyReports reader = new ProxyReports(now, haproxy.writtenChecks());
         Map<BackendId, ServerRef> servers = new HashMap<>(haproxy.servers());
         servers.putAll(followed);
         Map<BackendId, ProxyReport> reports = new HashMap<>();

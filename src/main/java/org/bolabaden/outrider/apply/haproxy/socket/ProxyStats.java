@@ -21,6 +21,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param backup whether it is a {@code backup} server
  * @param tracked the {@code backend/server} whose check the server follows; empty if none
  * @param failure the details of the last check, if it has failed at layer 7
+ * @param fall how many failed checks in a row take the server out; 0: not checked
  * @param weight the effective weight; in a backend's row the sum
  * @param traffic the traffic counters
  */
@@ -34,6 +35,7 @@ public record ProxyStats(
         boolean backup,
         String tracked,
         Optional<CheckFailure> failure,
+        long fall,
         long weight,
         TrafficTotals traffic) {
     public static final int BACKEND_ROW = 1;
@@ -76,6 +78,7 @@ public record ProxyStats(
                         type == SERVER_ROW && row.number("bck") == 1,
                         row.text("tracked"),
                         CheckFailure.of(row),
+                        row.number("check_fall"),
                         row.number("weight"),
                         totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
             }

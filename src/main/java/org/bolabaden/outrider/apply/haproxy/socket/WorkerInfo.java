@@ -51,4 +51,9 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
     private static long number(String text) {
         return NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
     }
+
+    /** Returns true if this is a later reading of that worker. In a container, a HAProxy that has started anew has the same pid again. */
+    public boolean continues(WorkerInfo earlier) {
+        return pid == earlier.pid && earlier.uptimeSeconds <= uptimeSeconds + 1;
+    }
 }

@@ -61,7 +61,9 @@ public final class BackendDifferences {
             return Stream.empty();
         }
         BackendDifferences differences = new BackendDifferences(compared);
-        return compared.handWritten().flatMap(pool -> differences.note(pool, now).stream());
+        return compared.handWritten()
+                .flatMap(pool -> Stream.concat(
+                        differences.note(pool, now).stream(), OperatorWeights.note(pool, compared, now).stream()));
     }
 
     private Optional<Cause> note(Pool pool, Instant now) {
@@ -201,9 +203,11 @@ public final class BackendDifferences {
     private static Optional<Difference> otherWeight(Pool pool, Server server, ServerState now) {
         boolean wanted = server.ready() && !now.agentConfigured() && (!pool.exclusive() || now.weight() == 0);
         return when(
-                wanted && (now.weight() != server.weight().value() || (now.weight() == 0 && now.initialWeight() == 0)),
+                wanted
+                        && now.weight() == now.initialWeight()
+                        && (now.weight() != server.weight().value() || now.weight() == 0),
                 () -> now.ref() + " has the weight " + now.weight() + ", which Outrider does not change.",
-                "Look for a weight that was set by hand, or for a 'balance' with fixed weights.");
+                "Look in haproxy.cfg for 'weight 0', or for a 'balance' with fixed weights.");
     }
 
     private Optional<Difference> weakCheck(Pool pool, ServerState now) {

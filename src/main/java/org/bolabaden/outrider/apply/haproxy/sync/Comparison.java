@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.plan.Plan;
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.plan.Plan;
  *
  * @param lostAtAKill the commands that give servers back at an orderly stop, and that HAProxy would not run by itself
  * @param ports the ports of each frontend; empty if they are unknown
+ * @param weightedByOthers the backends in which a weight of an operator's or an agent's keeps Outrider from setting any
  */
 public record Comparison(
         Plan plan,
@@ -21,7 +23,9 @@ public record Comparison(
         DesiredState desired,
         ActualState actual,
         Set<Command> lostAtAKill,
-        Map<String, Set<Integer>> ports) {
+        Map<String, Set<Integer>> ports,
+        WrittenChecks checks,
+        Set<String> weightedByOthers) {
     Stream<DesiredState.Pool> handWritten() {
         return desired.pools().stream().filter(DesiredState.Pool::handWritten);
     }

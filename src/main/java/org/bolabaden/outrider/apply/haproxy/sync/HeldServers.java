@@ -84,7 +84,7 @@ final class HeldServers {
         if (changes.isRendered(ref)) {
             return;
         }
-        if (changes.of(ref).down() && !now.checkConfigured()) {
+        if (changes.of(ref).down() && !now.checkEnabled()) {
             handBack.add(new Command.HealthUp(ref));
         }
         if (change.weight().equals(Optional.of(0)) && now.weight() == 0) {
@@ -154,7 +154,7 @@ final class HeldServers {
 
     private static Optional<Command> ending(Command command, ServerState now) {
         return switch (command) {
-            case Command.HealthDown _ when !now.checkConfigured() -> Optional.of(new Command.HealthUp(now.ref()));
+            case Command.HealthDown _ when !now.checkEnabled() -> Optional.of(new Command.HealthUp(now.ref()));
             case Command.SetWeight set
             when set.weight().value() == 0 -> Optional.of(new Command.SetFullWeight(now.ref(), true));
             case Command.SetFullWeight set when !set.full() -> Optional.of(new Command.SetFullWeight(now.ref(), true));

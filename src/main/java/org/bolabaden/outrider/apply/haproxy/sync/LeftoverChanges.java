@@ -33,6 +33,7 @@ final class LeftoverChanges {
         for (DesiredState.Pool pool : desired.pools()) {
             pool.servers().forEach(server -> left.remove(server.ref()));
             pool.surplus().forEach(left::remove);
+            pool.unlisted().keySet().forEach(left::remove);
         }
         if (!left.isEmpty()) {
             Set<String> unmatched = plan.services().values().stream()

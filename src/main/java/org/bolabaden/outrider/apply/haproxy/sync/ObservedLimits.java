@@ -15,6 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
  * @param touched our changes to a user's own servers, which we may undo
  * @param drained the servers that are no longer listed and whose sessions need not be waited for any longer
  * @param cannotHold the servers that do not stay down when they are marked down
+ * @param unconfirmed the hand-written servers that need not wait for their rise ({@link UnconfirmedRemovals})
  */
 record ObservedLimits(
         Set<String> fixedWeights,
@@ -22,7 +23,8 @@ record ObservedLimits(
         Predicate<ServerState> onlyConnects,
         OwnServerChanges touched,
         Predicate<ServerRef> drained,
-        Predicate<ServerRef> cannotHold) {
+        Predicate<ServerRef> cannotHold,
+        Set<ServerRef> unconfirmed) {
     ObservedLimits {
         fixedWeights = Set.copyOf(fixedWeights);
     }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,9 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.UserFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.WeightScale;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -109,7 +113,7 @@ final class OwnServerChanges {
     }
 
     /**
-     * Records a drain or a weight of 0 that agrees with the plan as ours, since the process that set it may have died
+     * Records a drain or a weight that agrees with the plan as ours, since the process that set it may have died
      * before it saved its record.
      */
     void inherit(DesiredState desired, ActualState actual) {
@@ -117,6 +121,7 @@ final class OwnServerChanges {
             if (pool.handWritten()) {
                 inheritReplicas(pool);
                 pool.servers().forEach(server -> actual.server(server.ref()).ifPresent(now -> inherit(server, now)));
+                pool.unlisted().keySet().forEach(ref -> own(ref, pool.servers().getFirst()));
             }
         }
     }
@@ -125,13 +130,17 @@ final class OwnServerChanges {
         if (server.admin() == Admin.DRAIN && now.admin() == Admin.DRAIN) {
             change(now.ref(), before -> before.withAdmin(Admin.DRAIN));
         }
-        boolean weightless =
-                server.ready() && !server.is(Caveat.AS_IF_UP) && server.weight().value() == 0;
-        if (weightless && now.weight() == 0 && now.initialWeight() > 0) {
-            change(now.ref(), before -> before.withWeight(Optional.of(0)));
+        boolean agrees =
+                server.ready() && !server.is(Caveat.AS_IF_UP) && server.weight().value() == now.weight();
+        if ((agrees && now.weight() != now.initialWeight()) || WeightScale.isMarked(now)) {
+            adoptWeight(now);
         }
+        own(now.ref(), server);
+    }
+
+    private void own(ServerRef ref, DesiredState.Server owner) {
         changes.computeIfPresent(
-                now.ref(), (ref, before) -> before.withOwner(server.backend().toString()));
+                ref, (_, before) -> before.withOwner(owner.backend().toString()));
     }
 
     /** Takes maintenance for an earlier release's if it leaves a single-primary pool one server at most. */
@@ -184,42 +193,51 @@ final class OwnServerChanges {
         return of(server.ref()).admin() == server.admin() || (isRendered(server.ref()) && server.disabledInFile());
     }
 
-    /**
-     * Returns true if we may give the server the wanted weight. A weight that is neither the file's nor our last one is
-     * the operator's, and so is a weight of 0 that we have no record of. An agent-check keeps setting the weight itself.
-     */
-    boolean mayWeigh(ServerState server, int wanted) {
-        int weight = server.weight();
-        if (server.agentConfigured()) {
-            return false;
-        }
-        if (weight == server.initialWeight()) {
-            return wanted != weight;
-        }
-        return of(server.ref())
-                .weight()
-                .map(ours -> ours == weight)
-                .orElse(weight != 0 && wanted != server.initialWeight());
+    /** Returns true if the weight is neither the file's nor ours. An agent-check keeps setting the weight itself. */
+    boolean hasForeignWeight(ServerState server) {
+        return server.agentConfigured() || (server.weight() != server.initialWeight() && !hasOurWeight(server));
     }
 
     /** Returns the servers whose weights an operator or an agent has set. */
     Set<ServerRef> foreignWeights(ActualState actual) {
         return actual.servers().values().stream()
-                .filter(server -> server.agentConfigured()
-                        || (server.weight() != server.initialWeight() && !hasOurWeight(server)))
+                .filter(this::hasForeignWeight)
                 .map(ServerState::ref)
                 .collect(Collectors.toSet());
     }
 
-    boolean hasOurWeight(ServerState server) {
-        return of(server.ref()).weight().equals(Optional.of(server.weight()));
+    /** Returns the hand-written backends whose active servers cannot be scaled. */
+    Set<String> weightedByOthers(DesiredState desired, ActualState actual) {
+        return desired.pools().stream()
+                .filter(DesiredState.Pool::handWritten)
+                .flatMap(pool -> Stream.concat(
+                        pool.servers().stream().map(DesiredState.Server::ref), pool.unlisted().keySet().stream()))
+                .flatMap(ref -> actual.server(ref).stream())
+                .filter(now ->
+                        hasForeignWeight(now) && UserWrittenBackends.fixesTheScale(now) && !actual.backup(now.ref()))
+                .map(now -> now.ref().backend())
+                .collect(Collectors.toSet());
     }
 
-    /** Returns the servers of the user's own file to which we have given a weight above 0. */
-    List<ServerRef> weighed() {
-        return handWritten().entrySet().stream()
-                .filter(one -> one.getValue().weight().orElse(0) > 0 && !isRendered(one.getKey()))
-                .map(Map.Entry::getKey)
+    /** A script that has saved our mark, and sets it again later, means the full weight by it. */
+    boolean hasOurWeight(ServerState server) {
+        return of(server.ref()).weight().equals(Optional.of(server.weight())) || WeightScale.isMarked(server);
+    }
+
+    /** Records the server's present weight as ours. */
+    void adoptWeight(ServerState server) {
+        change(server.ref(), before -> before.withWeight(Optional.of(server.weight())));
+    }
+
+    /** Returns the commands that undo our weights in the user's own file, backend by backend. */
+    List<Command> weightResets(ActualState actual) {
+        return handWritten().keySet().stream()
+                .filter(ref -> !isRendered(ref))
+                .flatMap(ref -> actual.server(ref).stream())
+                .filter(now -> now.weight() > 0 && hasOurWeight(now))
+                .map(ServerState::ref)
+                .sorted(Comparator.comparing(ServerRef::toString))
+                .<Command>map(ref -> new Command.SetFullWeight(ref, true))
                 .toList();
     }
 }

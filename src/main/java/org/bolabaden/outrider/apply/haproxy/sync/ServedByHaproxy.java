@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.CheckAdvice;
 import org.bolabaden.outrider.apply.haproxy.desired.DerivedBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -178,6 +179,11 @@ record ServedByHaproxy(
                             + (row.filter(ProxyStats::tracks).isPresent()
                                     ? " tracks a server that is down in HAProxy"
                                     : " was marked down in HAProxy by hand"));
+        }
+        if (state.checkedDown()
+                && !state.agentConfigured()
+                && row.filter(ProxyChecks::passed).isPresent()) {
+            return out("down", ref + " passes HAProxy's health check again, and returns after its 'rise'");
         }
         String check = row.map(ProxyStats::checkSaid)
                 .filter(said -> !said.isEmpty())

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -23,10 +22,10 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.SetFullWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetWeight;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.ShutSessions;
-import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
@@ -112,6 +111,7 @@ final class ServerDiff {
                 server.address().ifPresent(address -> add(server, address, phases, pool));
             }
         }
+        pool.unlisted().forEach((ref, weight) -> actual.server(ref).ifPresent(now -> weigh(weight, now, phases)));
         for (ServerRef ref : pool.surplus()) {
             actual.server(ref).ifPresent(now -> remove(now, phases.out, pool));
         }
@@ -196,32 +196,32 @@ final class ServerDiff {
 
     private void handWritten(DesiredState.Server server, ServerState now, Turns phases, boolean exclusive) {
         UserServerCommands handWritten = new UserServerCommands(limits, exclusive);
-        if (!server.ready()) {
-            handWritten.out(server, now, phases.out);
-            if (limits.touched().hasOurWeight(now)) {
-                if (exclusive && server.admin() == Admin.MAINT) {
-                    phases.last.add(new SetFullWeight(now.ref(), true));
-                } else if (!exclusive
-                        && now.weight() > 0
-                        && now.weight() != now.initialWeight()
-                        && !server.is(Caveat.UNCHECKED)) {
-                    // HAProxy's own check may bring it back among weights of another scale.
-                    phases.out.add(new SetFullWeight(now.ref(), true));
-                }
-            }
+        if (server.ready()) {
+            handWritten.ready(server, now, phases.in);
+            weigh(server.weight(), now, phases);
             return;
         }
-        ProxyStats row = actual.serverStats().get(now.ref());
-        handWritten.ready(server, now, row != null && ProxyChecks.passed(row), phases.in);
-        if (limits.touched().mayWeigh(now, server.weight().value())) {
-            weight(server, now).ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
+        handWritten.out(server, now, phases.out);
+        if (!exclusive && server.weight().value() > 0) {
+            // HAProxy's own check may bring it back at any time.
+            weigh(server.weight(), now, new Turns(phases.out, phases.out, phases.out, phases.out));
+        } else if (exclusive
+                && server.admin() == Admin.MAINT
+                && limits.touched().hasOurWeight(now)) {
+            phases.last.add(new SetFullWeight(now.ref(), true));
+        }
+    }
+
+    private void weigh(Weight wanted, ServerState now, Turns phases) {
+        if (!limits.touched().hasForeignWeight(now)) {
+            weight(wanted, now).ifPresent(wanted.value() < now.weight() ? phases.out::add : phases.prepare::add);
         }
     }
 
     private void ready(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
         boolean comesIn = now.admin() != Admin.READY;
-        boolean goesOut = lowers(server, now) && !comesIn && !pool.exclusive();
-        weight(server, now).ifPresent(goesOut ? phases.out::add : phases.prepare::add);
+        boolean goesOut = server.weight().value() < now.weight() && !comesIn && !pool.exclusive();
+        weight(server.weight(), now).ifPresent(goesOut ? phases.out::add : phases.prepare::add);
         if (comesIn) {
             phases.in.add(new SetState(server.ref(), Admin.READY));
         }
@@ -237,20 +237,14 @@ final class ServerDiff {
         }
     }
 
-    private Optional<Command> weight(DesiredState.Server server, ServerState now) {
-        if (limits.fixedWeights().contains(server.ref().backend())) {
-            boolean full = server.weight().value() > 0;
+    private Optional<Command> weight(Weight wanted, ServerState now) {
+        if (limits.fixedWeights().contains(now.ref().backend())) {
+            boolean full = wanted.value() > 0;
             return now.weight() == (full ? now.initialWeight() : 0)
                     ? Optional.empty()
-                    : Optional.of(new SetFullWeight(server.ref(), full));
+                    : Optional.of(new SetFullWeight(now.ref(), full));
         }
-        return now.weight() == server.weight().value()
-                ? Optional.empty()
-                : Optional.of(new SetWeight(server.ref(), server.weight()));
-    }
-
-    private static boolean lowers(DesiredState.Server server, ServerState now) {
-        return server.weight().value() < now.weight();
+        return now.weight() == wanted.value() ? Optional.empty() : Optional.of(new SetWeight(now.ref(), wanted));
     }
 
     private void remove(ServerState now, List<Command> out, DesiredState.Pool pool) {

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.TurnBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
@@ -53,6 +54,8 @@ final class StateSync {
     private final ProxyChecks checks = new ProxyChecks();
     private final OwnServerChanges changed;
     private final HeldServers holds = new HeldServers();
+    private final UnconfirmedRemovals removals = new UnconfirmedRemovals();
+    private final ReturningChanges returning;
     private final CommandSender sender;
     private final DriftDetector drift;
     private final ConfigurationFiles configuration;
@@ -61,6 +64,7 @@ final class StateSync {
     private final ListeningPorts ports;
     private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
+    private WrittenChecks written = WrittenChecks.NONE;
     private List<String> steered = List.of();
     private long delivered;
     private boolean refused;
@@ -75,6 +79,7 @@ final class StateSync {
             SinglePrimaryListener primaryListener,
             Ticker ticks) {
         this.changed = new OwnServerChanges(configuration.isRendered());
+        this.returning = new ReturningChanges(changed);
         this.socket = socket;
         this.ticks = ticks;
         this.configuration = configuration;
@@ -121,11 +126,13 @@ final class StateSync {
     /** Takes a full reading that began after the last command. */
     ActualState take(ActualState now) {
         ActualState before = actual;
-        if (before != null && before.worker().pid() != now.worker().pid()) {
+        if (before != null && !now.worker().continues(before.worker())) {
             anotherWorker();
+            returning.adopt(before.servers(), now);
         }
         if (before == null || mayHaveOtherFiles(before, now)) {
             changed.follow(configuration.ofUser(now.worker()));
+            written = new WrittenChecks(changed.userFiles());
         }
         checks.observe(now);
         removed.read(now, ticks.nanos());
@@ -141,7 +148,7 @@ final class StateSync {
 
     /** Files that could not be read are tried again when a server was added, for which they must have been readable. */
     private boolean mayHaveOtherFiles(ActualState before, ActualState now) {
-        return before.worker().pid() != now.worker().pid()
+        return !now.worker().continues(before.worker())
                 || (changed.userFiles().isUnread()
                         && !before.serverStats()
                                 .keySet()
@@ -152,6 +159,7 @@ final class StateSync {
     private void inherit(ActualState found) {
         earlier.file().ifPresent(saved -> changed.restore(saved.read(), found));
         changed.observe(found);
+        returning.adopt(Map.of(), found);
         if (earlier.upgraded()) {
             changed.inheritAll(found);
         }
@@ -210,7 +218,8 @@ final class StateSync {
     Outcome observe(Plan plan, WithheldCommands withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        Comparison compared = new Comparison(plan, binding(), desired, found, Set.of(), Map.of());
+        Comparison compared = new Comparison(
+                plan, binding(), desired, found, Set.of(), Map.of(), written, changed.weightedByOthers(desired, found));
         withheld.take(todo(plan, desired, found), compared);
         comparison = compared;
         return new Outcome(0, true, false);
@@ -246,6 +255,7 @@ final class StateSync {
                     drift.forget();
                 }
                 holds.follow(desired, state, changed, ticks.nanos());
+                returning.remember(state);
                 earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
                 comparison = settled(plan, desired, state);
                 return new Outcome(sent, todo.isEmpty(), refused);
@@ -255,10 +265,12 @@ final class StateSync {
             }
             sent += todo.size();
             atOurEnd.add(HeldServers.handBackOf(todo, desired, state, changed), state);
+            removals.sending(todo, state, ticks.nanos());
             sender.send(todo, state);
             ActualState before = state;
             state = readBack(before, todo);
-            if (!state.servers().keySet().equals(before.servers().keySet())) {
+            if (state.worker().pid() != before.worker().pid()
+                    || !state.servers().keySet().equals(before.servers().keySet())) {
                 desired = desired(plan, state);
             }
         }
@@ -266,9 +278,21 @@ final class StateSync {
 
     /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
     private Comparison settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
-        Set<Command> lasting = new HashSet<>(atOurEnd.leave(holds.handBack(), state));
+        List<Command> resets = changed.weightResets(state);
+        Set<Command> lasting = new HashSet<>(atOurEnd.leave(
+                Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
+        // Weights that outlast a kill keep no server out, and the next start undoes them.
+        resets.forEach(lasting::remove);
         boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
-        return new Comparison(plan, binding(), desired, state, lasting, handWritten ? ports.of(state) : Map.of());
+        return new Comparison(
+                plan,
+                binding(),
+                desired,
+                state,
+                lasting,
+                handWritten ? ports.of(state) : Map.of(),
+                written,
+                changed.weightedByOthers(desired, state));
     }
 
     private DesiredState desired(Plan plan, ActualState state) {
@@ -288,7 +312,8 @@ final class StateSync {
                 checks::onlyConnect,
                 changed,
                 removed::isDrained,
-                holds::cannotHold);
+                holds::cannotHold,
+                removals.ended(desired, state, written, checks, now));
         List<Command> difference = ServerDiff.difference(desired, state, limits);
         List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
         LeftoverChanges.find(changed.handWritten(), plan, desired, binding())
@@ -383,16 +408,11 @@ final class StateSync {
         if (!todo.isEmpty()) {
             socket.send(todo);
         }
-        if (!changed.weighed().isEmpty()) {
+        if (actual != null && !changed.weightResets(actual).isEmpty()) {
             ActualState now = refresh();
-            sender.send(
-                    changed.weighed().stream()
-                            .filter(ref -> now.server(ref)
-                                    .filter(changed::hasOurWeight)
-                                    .isPresent())
-                            .<Command>map(ref -> new Command.SetFullWeight(ref, true))
-                            .toList(),
-                    now);
+            sender.send(changed.weightResets(now), now);
+            // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
+            atOurEnd.leave(List.of(), now);
             earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
         }
     }

@@ -18,19 +18,15 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
  * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
  *
  * <p>A server that fails our checks, or is not the primary, is {@linkplain HeldServers held down} while HAProxy's check
- * runs on. When our checks pass again, HAProxy's check decides, unless it is known to only connect. A new primary is
+ * runs on. When our checks pass again, it waits for HAProxy's {@code rise}, but for {@link UnconfirmedRemovals}. A new primary is
  * marked up once, so that a failover does not wait for that check. Maintenance, and drains that Outrider did not set,
  * belong to the operator and stay until the operator ends them.
  *
  * @param exclusive whether the backend has a single primary
  */
 record UserServerCommands(ObservedLimits limits, boolean exclusive) {
-    /**
-     * Adds the commands that bring a server in, or let HAProxy's own check bring it in.
-     *
-     * @param passes whether HAProxy's last check of it has passed
-     */
-    void ready(Server server, ServerState now, boolean passes, List<Command> in) {
+    /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
+    void ready(Server server, ServerState now, List<Command> in) {
         if (now.admin() != Admin.READY) {
             if (limits.touched().mayMakeReady(now) || waitsForPromotion(now)) {
                 end(now, in);
@@ -39,14 +35,17 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
         }
         if ((now.markedDown() && !keepsOperatorsMark(server)) || (now.operational() == 0 && isHeld(now))) {
             resumeChecks(now, in);
-            boolean passed = limits.onlyConnects().test(now) && !server.is(Caveat.AS_IF_UP);
-            boolean needed = passes
-                    && isHeld(now)
-                    && !now.agentConfigured()
-                    && (server.is(Caveat.NEEDED) || server.is(Caveat.BUSY));
-            if (exclusive || passed || needed || !now.checkConfigured()) {
+            // The rise in a template is only the net beneath Outrider's checks.
+            boolean passed = limits.touched().isRendered(now.ref())
+                    && limits.onlyConnects().test(now)
+                    && !server.is(Caveat.AS_IF_UP);
+            if (exclusive || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
                 in.add(new HealthUp(now.ref()));
+                return;
             }
+        }
+        if (limits.unconfirmed().contains(now.ref()) && !now.agentConfigured()) {
+            in.add(new HealthUp(now.ref()));
         }
     }
 
@@ -65,7 +64,11 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
     }
 
     /** Resumes the checks that an earlier release paused when it marked the server down. */
-    private static void resumeChecks(ServerState now, List<Command> commands) {
+    private void resumeChecks(ServerState now, List<Command> commands) {
+        if (isHeld(now)) {
+            // This hold has paused nothing, so the pause is the operator's.
+            return;
+        }
         if (now.markedDown() && now.agentConfigured()) {
             commands.add(new EnableAgent(now.ref()));
         }

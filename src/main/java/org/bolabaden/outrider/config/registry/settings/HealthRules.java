@@ -13,10 +13,18 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *     is down
  * @param flap when a flapping backend is held down; empty for never
  * @param isolation how a network outage is told from dead backends; empty to make no distinction
+ * @param flapWritten whether the user has set {@code flap}, so that it also applies beside a hand-written HAProxy
  */
-public record HealthRules(Optional<SlowPace> slowPace, Optional<FlapDamping> flap, Optional<IsolationGuard> isolation) {
+public record HealthRules(
+        Optional<SlowPace> slowPace,
+        Optional<FlapDamping> flap,
+        Optional<IsolationGuard> isolation,
+        boolean flapWritten) {
     public static final HealthRules DEFAULT = new HealthRules(
-            Optional.of(SlowPace.DEFAULT), Optional.of(FlapDamping.DEFAULT), Optional.of(IsolationGuard.DEFAULT));
+            Optional.of(SlowPace.DEFAULT),
+            Optional.of(FlapDamping.DEFAULT),
+            Optional.of(IsolationGuard.DEFAULT),
+            false);
 
     /**
      * The slower check interval for backends that have been down for a long time.

@@ -142,7 +142,8 @@ class ExclusiveSwitchPropertyTest {
                         server -> false,
                         new OwnServerChanges(false),
                         ref -> false,
-                        ref -> false));
+                        ref -> false,
+                        Set.of()));
     }
 
     private static Plan plan(int pools, int offered, int nameLength, int others) {

@@ -106,7 +106,8 @@ class LastServersPropertyTest {
                                     server -> false,
                                     new OwnServerChanges(false),
                                     ref -> false,
-                                    ref -> false))
+                                    ref -> false,
+                                    Set.of()))
                     .forEach(model::apply);
         }
 

@@ -249,7 +249,7 @@ class OwnChangesHaproxyTest {
     }
 
     @Test
-    void theLastServerReturnsByOurCheckWithoutWaitingForHaproxys() throws IOException {
+    void theLastServerDoesNotWaitForItsRiseIfOnlyOutriderTookItOut() throws IOException {
         start("check inter 100ms rise 10000");
         int port = checked.port();
         haproxy.byHand("set server pool/one addr 127.0.0.1 port " + port);

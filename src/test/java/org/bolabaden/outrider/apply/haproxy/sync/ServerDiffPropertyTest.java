@@ -56,7 +56,8 @@ class ServerDiffPropertyTest {
                 server -> false,
                 new OwnServerChanges(false),
                 ref -> false,
-                ref -> false);
+                ref -> false,
+                Set.of());
 
         // A static algorithm refuses a new server's weight once; the model starts where that is known.
         List<Command> first = difference(plan, model.state(), quirks);
@@ -74,7 +75,13 @@ class ServerDiffPropertyTest {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
         ObservedLimits quirks = new ObservedLimits(
-                Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false);
+                Set.of(),
+                ref -> true,
+                server -> false,
+                new OwnServerChanges(false),
+                ref -> false,
+                ref -> false,
+                Set.of());
 
         difference(plan, model.state(), quirks).forEach(model::apply);
 
@@ -99,7 +106,8 @@ class ServerDiffPropertyTest {
                         server -> false,
                         new OwnServerChanges(false),
                         ref -> false,
-                        ref -> false));
+                        ref -> false,
+                        Set.of()));
 
         List<Integer> serving = model.servingAfterEach(POOL, commands);
 
@@ -122,7 +130,8 @@ class ServerDiffPropertyTest {
                                 server -> false,
                                 new OwnServerChanges(false),
                                 ref -> false,
-                                ref -> false))
+                                ref -> false,
+                                Set.of()))
                 .forEach(model::apply);
 
         for (int i = 0; i < SERVERS; i++) {
@@ -222,7 +231,8 @@ class ServerDiffPropertyTest {
 
     static ProxyStats stats(ServerRef ref, boolean backup) {
         TrafficTotals nothing = new TrafficTotals(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        return new ProxyStats(ref.backend(), ref.server(), false, "", "", "", backup, "", Optional.empty(), 1, nothing);
+        return new ProxyStats(
+                ref.backend(), ref.server(), false, "", "", "", backup, "", Optional.empty(), 0, 1, nothing);
     }
 
     private static InetAddress address(int last) {

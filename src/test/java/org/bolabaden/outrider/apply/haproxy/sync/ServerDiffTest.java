@@ -38,7 +38,7 @@ class ServerDiffTest {
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
     private ObservedLimits quirks = new ObservedLimits(
-            Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false);
+            Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false, Set.of());
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
         int bits =
@@ -160,7 +160,8 @@ class ServerDiffTest {
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
         OwnServerChanges touched = new OwnServerChanges(false);
         touched.accepted(new Command.SetWeight(BY_HAND, new Weight(1)));
-        quirks = new ObservedLimits(Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false);
+        quirks = new ObservedLimits(
+                Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false, Set.of());
         DesiredState.Pool pool =
                 new DesiredState.Pool(List.of(server(BY_HAND, Admin.READY, 50)), List.of(), false, true);
 
@@ -205,7 +206,13 @@ class ServerDiffTest {
     @Test
     void aStaticAlgorithmTakesTheWholeWeightOrNone() {
         quirks = new ObservedLimits(
-                Set.of("pool"), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false);
+                Set.of("pool"),
+                ref -> true,
+                server -> false,
+                new OwnServerChanges(false),
+                ref -> false,
+                ref -> false,
+                Set.of());
         found(A, Admin.READY, 100).found(B, Admin.READY, 0);
 
         assertThat(lines(server(A, Admin.READY, 7), server(B, Admin.READY, 0))).isEmpty();
@@ -247,7 +254,8 @@ class ServerDiffTest {
                 server -> false,
                 new OwnServerChanges(false),
                 ref -> false,
-                ref -> false);
+                ref -> false,
+                Set.of());
         assertThat(lines(server(A, Admin.READY, 100))).isEmpty();
     }
 

@@ -57,9 +57,11 @@ class WrittenWeightsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "balance roundrobin, '', 1 1 1, 10 100 100",
-        "balance leastconn, weight 2, 1 1 2, 5 50 100",
-        "balance roundrobin;default-server weight 200, weight 256, 200 200 256, 20 200 256",
+        "balance roundrobin, '', 1 1 1, 11 101 101",
+        "balance leastconn, weight 2, 1 1 2, 5 51 101",
+        "balance random, '', 1 1 1, 11 101 101",
+        "balance roundrobin, backup, 1 1 1, 11 101 1",
+        "balance roundrobin;default-server weight 200, weight 256, 200 200 256, 19 196 251",
         "balance source;hash-type consistent, '', 1 1 1, 1 1 1"
     })
     void theOthersKeepTheirProportionsAndAStopLeavesTheFilesWeights(
@@ -79,7 +81,7 @@ class WrittenWeightsTest {
         start("balance roundrobin;default-server weight 20", "");
         driven.haproxy.byHand("set weight pool/three 10");
         lowerTheFirst(10);
-        assertThat(weights()).isEqualTo("2 20 10");
+        assertThat(weights()).isEqualTo("20 20 10");
 
         driven.haproxy.byHand("set weight pool/one 7");
         lowerTheFirst(20);
@@ -94,7 +96,7 @@ class WrittenWeightsTest {
 
         driven.apply(Plans.service("pool").lowered(HOST, 1, 20).ready(HOST, 2).plan(++sequence));
 
-        assertThat(weights()).isEqualTo("2 10 10");
+        assertThat(weights()).isEqualTo("21 101 101");
     }
 
     @Test

@@ -62,7 +62,7 @@ final class HealthRulesSchema {
                                     "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
                                     List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),
                                     HealthRulesSchema::flap)),
-                    "Keep a flapping backend out until it is steady.")
+                    "Keep a flapping backend out until it is steady. Servers that your own haproxy.cfg checks, and all under --haproxy, get this only if you set it.")
             .byDefault(HealthRules.DEFAULT.flap(), "on");
 
     private static final Key<List<Endpoint>> WITNESSES = Key.optional(
@@ -89,7 +89,8 @@ final class HealthRulesSchema {
         return new HealthRules(
                 fields.value(SLOW_INTERVAL).map(interval -> new SlowPace(interval, fields.value(SLOW_AFTER))),
                 fields.value(FLAP),
-                fields.value(ISOLATION));
+                fields.value(ISOLATION),
+                fields.has(FLAP));
     }
 
     private static Optional<Optional<FlapDamping>> flap(Fields fields) {

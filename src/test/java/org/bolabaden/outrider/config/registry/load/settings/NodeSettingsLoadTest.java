@@ -309,12 +309,13 @@ class NodeSettingsLoadTest {
     void theRulesOfJudgementAreOnUnlessTheyAreTurnedOff() throws ConfigurationException {
         assertThat(judgement("node: a")).isEqualTo(HealthRules.DEFAULT);
         assertThat(judgement("health_checks: {slow_interval: off, flap: off, isolation: off}"))
-                .isEqualTo(new HealthRules(Optional.empty(), Optional.empty(), Optional.empty()));
+                .isEqualTo(new HealthRules(Optional.empty(), Optional.empty(), Optional.empty(), true));
         assertThat(judgement("health_checks: {slow_after: 1m, flap: {reuse: 1000}, isolation: {witnesses: [gw:53]}}"))
                 .isEqualTo(new HealthRules(
                         Optional.of(new SlowPace(Duration.ofSeconds(10), Duration.ofMinutes(1))),
                         Optional.of(new FlapDamping(Duration.ofSeconds(90), 2_400, 1_000, 4_000)),
-                        Optional.of(new IsolationGuard(List.of(new Endpoint("gw", 53))))));
+                        Optional.of(new IsolationGuard(List.of(new Endpoint("gw", 53)))),
+                        true));
     }
 
     @Test

@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.desired.WeightScale;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises Outrider's changes in a worker that it has not watched: those of a killed process, and those that a
+ * {@code server-state-file} has brought back. The record may be lost, or newer than they are. Confined to the applier's thread.
+ *
+ * <p>In a pool that has the mark of the {@link WeightScale}, every weight is ours, unless it is round, was the operator's before, or
+ * belongs to a server to which we have given nothing but the mark.
+ */
+final class ReturningChanges {
+    private final OwnServerChanges changes;
+    private final Set<ServerRef> everLowered = new HashSet<>();
+    private final Set<ServerRef> everHeld = new HashSet<>();
+
+    ReturningChanges(OwnServerChanges changes) {
+        this.changes = changes;
+    }
+
+    /** Remembers the changes that HAProxy has now, since a state file may save them. */
+    void remember(ActualState actual) {
+        changes.handWritten().forEach((ref, change) -> {
+            if (change.down()) {
+                everHeld.add(ref);
+            }
+            actual.server(ref)
+                    .filter(ReturningChanges::hasOtherWeight)
+                    .filter(changes::hasOurWeight)
+                    .ifPresent(_ -> everLowered.add(ref));
+        });
+        everLowered.retainAll(actual.servers().keySet());
+        everHeld.retainAll(actual.servers().keySet());
+    }
+
+    private static boolean hasOtherWeight(ServerState server) {
+        return server.weight() != server.initialWeight() && !WeightScale.isMarked(server);
+    }
+
+    /**
+     * Records as ours what the first reading of a worker shows of our changes.
+     *
+     * @param before the servers at the last reading of the previous worker; none at Outrider's start
+     */
+    void adopt(Map<ServerRef, ServerState> before, ActualState found) {
+        found.servers().values().stream()
+                .collect(Collectors.groupingBy(server -> Map.entry(server.ref().backend(), found.backup(server.ref()))))
+                .values()
+                .stream()
+                .filter(pool -> pool.stream().anyMatch(server -> WeightScale.isMarked(server) || hadTheMark(server)))
+                .flatMap(List::stream)
+                .filter(server -> mayBeOurs(server, before.get(server.ref())))
+                .forEach(server -> {
+                    changes.adoptWeight(server);
+                    everLowered.add(server.ref());
+                });
+        for (ServerRef ref : everHeld) {
+            ServerState last = before.get(ref);
+            // No health check would end this hold.
+            if (last != null
+                    && last.operational() != 0
+                    && found.server(ref).filter(ServerState::markedDown).isPresent()) {
+                changes.setDown(ref, true);
+            }
+        }
+    }
+
+    private boolean hadTheMark(ServerState server) {
+        return changes.of(server.ref()).weight().filter(WeightScale::isMark).isPresent();
+    }
+
+    private boolean mayBeOurs(ServerState now, @Nullable ServerState before) {
+        boolean operators = before != null && before.weight() == now.weight() && changes.hasForeignWeight(before);
+        return hasOtherWeight(now)
+                && !WeightScale.isRound(now.weight())
+                && !operators
+                && (everLowered.contains(now.ref()) || !hadTheMark(now));
+    }
+}

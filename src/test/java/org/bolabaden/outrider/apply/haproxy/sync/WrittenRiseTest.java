@@ -1,0 +1,56 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.TcpServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** HAProxy's fall takes 10 s here, and its rise longer than any test. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class WrittenRiseTest {
+    private static final String HOST = "127.0.0.1";
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"3, true, true", "11, true, false", "11, false, true", "60, false, false"})
+    void aServerWaitsForItsRiseIfHaproxyAloneWouldHaveTakenItOut(int seconds, boolean otherServes, boolean returns)
+            throws Exception {
+        TcpServer first = TcpServer.echo();
+        int port = first.port();
+        try (SteppedSync pool = new SteppedSync(
+                directory,
+                HaproxyVersion.V3_2,
+                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
+                "server two 127.0.0.1:2")) {
+            awaitResult(pool, "L4OK");
+            Plans out = Plans.service("pool").maint(HOST, port).ready(HOST, 2);
+            pool.apply(out);
+            first.close();
+            awaitResult(pool, "L4CON");
+            pool.apply(out);
+            pool.skip(Duration.ofSeconds(seconds));
+
+            Plans back = Plans.service("pool").ready(HOST, port);
+            pool.apply(otherServes ? back.ready(HOST, 2) : back.maint(HOST, 2));
+
+            assertThat(pool.haproxy.server("pool", "one").serving()).isEqualTo(returns);
+        }
+    }
+
+    private static void awaitResult(SteppedSync pool, String result) {
+        DrivenHaproxy.eventually(
+                () -> assertThat(pool.haproxy.byHand("show stat pool 4 -1")).contains(result));
+    }
+}
