@@ -31,6 +31,7 @@ import org.bolabaden.outrider.fleet.routing.RoutingMemory;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.plan.ServerRule;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.report.verdict.VisitorSteps;
@@ -173,6 +174,17 @@ class ArchitectureTest {
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
         assertThat(CallGraph.chains(plan, isTo(EFFECTS))).isEmpty();
+        assertThat(CLASSES.get(ServerRule.class).getCodeUnits())
+                .flatMap(rules -> CallGraph.chains(rules, isTo(EFFECTS)))
+                .isEmpty();
+    }
+
+    /** The plan is final. Reports may print the name of a rule, but nothing acts on it. */
+    @Test
+    void onlyThePlannerTellsTheRulesApart() {
+        assertThat(CLASSES.get(ServerRule.class).getFieldAccessesToSelf())
+                .extracting(access -> group(access.getOriginOwner()))
+                .containsOnly("plan");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.plan;
 
-import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
@@ -15,14 +14,10 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  * of a node that has gone silent.
  *
  * @param weight its share; zero: it is drained
- * @param caveats those of the owner's plan; none for a node that is no owner
+ * @param handling that of the owner's plan; plain for a node that is no owner
  */
-public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
-    private static final HopShare NO_OWNER = new HopShare(Weight.ZERO, Set.of());
-
-    public HopShare {
-        caveats = Set.copyOf(caveats);
-    }
+public record HopShare(Weight weight, Handling handling) {
+    private static final HopShare NO_OWNER = new HopShare(Weight.ZERO, Handling.PLAIN);
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
     public static HopShare of(NodeName node, ServicePlan plan, RouteVariant variant) {
@@ -40,7 +35,7 @@ public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
                 .filter(server -> owner.test(server.backend()))
                 .findFirst()
                 .map(server -> new HopShare(
-                        server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.caveats()))
+                        server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.handling()))
                 .orElse(NO_OWNER);
     }
 }

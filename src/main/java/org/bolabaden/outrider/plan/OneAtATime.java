@@ -1,16 +1,13 @@
 package org.bolabaden.outrider.plan;
 
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
 /**
@@ -24,12 +21,13 @@ final class OneAtATime {
     private OneAtATime() {}
 
     /** Changes the servers' plans so that at most one gets clients, if the service's labels say so. */
-    static List<ServerPlan> of(Service service, List<ServerPlan> servers, PlanInput input) {
+    static List<ServerPlan> of(PoolFacts pool, List<ServerPlan> servers) {
+        Service service = pool.service();
         if (!service.copies().takesTurns()) {
             return servers;
         }
-        Predicate<ServerPlan> able = server ->
-                canServe(server) || (service.turn().isPresent() && isDrainedWithoutForce(service, server, input));
+        Predicate<ServerPlan> able =
+                server -> canServe(server) || (service.turn().isPresent() && isDrainedWithoutForce(pool, server));
         Optional<ServerPlan> chosen = servers.stream()
                 .filter(server -> service.turn()
                         .map(turn -> turn.isAt(server.backend().node()))
@@ -53,9 +51,8 @@ final class OneAtATime {
     }
 
     /** Such a copy serves until its node has passed the turn on, so that a drain refuses no client. */
-    private static boolean isDrainedWithoutForce(Service service, ServerPlan server, PlanInput input) {
-        return server.admin() == Admin.DRAIN
-                && input.drain(service, server.backend()).filter(Drain::forced).isEmpty();
+    private static boolean isDrainedWithoutForce(PoolFacts pool, ServerPlan server) {
+        return server.admin() == Admin.DRAIN && !pool.drains().isForced(server.backend());
     }
 
     private static String whyNone(Service service) {
@@ -70,29 +67,23 @@ final class OneAtATime {
 
     private static boolean canServe(ServerPlan server) {
         return switch (server.admin()) {
-            case READY -> !server.caveats().contains(Caveat.AS_IF_UP);
-            case MAINT ->
-                server.caveats().contains(Caveat.UNCHECKED) || server.caveats().contains(Caveat.HELD);
+            case READY -> !server.is(Order.SERVE_AS_IF_UP);
+            case MAINT -> server.is(Order.AWAIT_CHECK) || server.is(Order.RESERVE);
             case DRAIN -> false;
         };
     }
 
     private static ServerPlan serving(ServerPlan server) {
-        return new ServerPlan(
-                server.backend(),
+        return server.overruled(
+                ServerRule.TURN,
                 Admin.READY,
-                server.backend().weight(),
-                Role.ACTIVE,
-                server.address(),
                 "serves all visitors: one copy at a time, and it is the first that can",
-                server.admin() == Admin.READY ? server.caveats() : Set.of());
+                server.admin() == Admin.READY ? server.handling() : Handling.PLAIN);
     }
 
     /** Only maintenance ends a server's sessions. Requests by HTTP end by themselves. */
     private static ServerPlan waiting(Service service, ServerPlan server, String why) {
-        Set<Caveat> caveats = EnumSet.of(Caveat.PASSED_OVER);
-        caveats.addAll(server.caveats());
-        caveats.remove(Caveat.UNPROVEN);
+
         boolean ready = server.admin() == Admin.READY;
         return new ServerPlan(
                 server.backend(),
@@ -100,7 +91,13 @@ final class OneAtATime {
                 Weight.ZERO,
                 ready ? Role.FALLBACK : server.role(),
                 server.address(),
+                ready ? ServerRule.TURN : server.rule(),
                 ready && canServe(server) ? "healthy, " + why : server.reason(),
-                caveats);
+                new Handling(
+                        server.handling().order(),
+                        false,
+                        true,
+                        server.handling().leftToHaproxy()),
+                Optional.empty());
     }
 }

@@ -1,9 +1,10 @@
 package org.bolabaden.outrider.plan;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.Percent;
-import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 
 /**
  * The panic threshold: when too few of a service's backends are up, it is likelier that the checks are wrong, or that
@@ -18,20 +19,18 @@ record PanicThreshold(Percent threshold) {
     /**
      * Returns the reason for panic mode, in which backends that are down serve too; empty if enough backends are up.
      *
-     * @param backends the status of each backend that should be serving
+     * @param backends the status of each backend that is not out on purpose
      * @param before whether the last plan was in panic
      */
-    Optional<String> over(Collection<BackendVerdict.Status> backends, boolean before) {
-        long up = backends.stream()
-                .filter(status -> status == BackendVerdict.Status.UP)
-                .count();
-        long unverified = backends.stream()
-                .filter(status -> status == BackendVerdict.Status.UNVERIFIED)
-                .count();
+    Optional<String> over(Collection<Status> backends, boolean before) {
+        // A flapping or ejected backend responds, so it counts as up.
+        int up = Collections.frequency(backends, Status.UP) + Collections.frequency(backends, Status.HELD);
+        int unverified = Collections.frequency(backends, Status.UNVERIFIED);
+        int expected = backends.size() - Collections.frequency(backends, Status.ABSENT);
         long counted = before ? up : up + unverified;
-        boolean panic = counted * 100 < (long) threshold.points() * backends.size();
+        boolean panic = counted * 100 < (long) threshold.points() * expected;
         return panic
-                ? Optional.of(up + " of " + backends.size() + " backends are up, fewer than " + threshold)
+                ? Optional.of(up + " of " + expected + " backends are up, fewer than " + threshold)
                 : Optional.empty();
     }
 }

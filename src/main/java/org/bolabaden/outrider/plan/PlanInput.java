@@ -7,16 +7,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.weights.PoolShares;
 
 /**
@@ -26,7 +30,7 @@ import org.bolabaden.outrider.health.weights.PoolShares;
  * @param held what is known of each backend; a missing backend counts as unverified
  * @param primaries the primary of each service that has one; a missing primary counts as unknown
  * @param drains the drains in force, from all nodes
- * @param shares what the controller of weights asks of each pool in which something is wrong
+ * @param outliers the ejections and weights that clients' results call for
  * @param before the state that the last plan left
  * @param now when the plan is made
  */
@@ -36,7 +40,7 @@ public record PlanInput(
         Map<BackendId, BackendSnapshot> held,
         Map<ServiceName, Primary> primaries,
         Drains drains,
-        Map<ServiceName, PoolShares> shares,
+        Outliers outliers,
         PlanCarryOver before,
         Instant now) {
     private static final Primary NOT_ASKED =
@@ -64,7 +68,7 @@ public record PlanInput(
             Instant now) {
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
         verdicts.forEach((id, verdict) -> held.put(id, BackendSnapshot.of(verdict)));
-        return new PlanInput(registry, rules, held, primaries, drains, Map.of(), PlanCarryOver.NONE, now);
+        return new PlanInput(registry, rules, held, primaries, drains, Outliers.NONE, PlanCarryOver.NONE, now);
     }
 
     Optional<BackendSnapshot> held(Backend backend) {
@@ -74,6 +78,35 @@ public record PlanInput(
     /** Returns the backend's verdict; empty if nothing is known of it, which counts as unverified. */
     Optional<BackendVerdict> verdict(Backend backend) {
         return held(backend).map(BackendSnapshot::verdict);
+    }
+
+    boolean is(Backend backend, Predicate<BackendVerdict> test) {
+        return verdict(backend).filter(test).isPresent();
+    }
+
+    /** Returns the HTTP status of the backend's last health check; 0 if there was none. */
+    int answer(Backend backend) {
+        return held(backend).map(BackendSnapshot::answer).orElse(0);
+    }
+
+    /** Returns why a backend that is up was ejected; empty if it was not. */
+    Optional<String> ejection(Backend backend) {
+        return Optional.ofNullable(outliers.ejected().get(backend.id())).filter(_ -> is(backend, BackendVerdict::up));
+    }
+
+    /** Returns the status that the rules go by. An ejected backend is held in reserve, as a flapping one is. */
+    Status status(Service service, Backend backend) {
+        if (isProxyItself(service, backend)) {
+            return Status.DOWN;
+        }
+        return ejection(backend).isPresent()
+                ? Status.HELD
+                : verdict(backend).map(BackendVerdict::status).orElse(Status.UNVERIFIED);
+    }
+
+    /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
+    static boolean isProxyItself(Service service, Backend backend) {
+        return service.section() == Section.HTTP && service.ownBinds().contains(backend.id());
     }
 
     /** Returns the backend's address, as far as its checks know it. */
@@ -96,6 +129,6 @@ public record PlanInput(
     }
 
     PoolShares shares(Service service) {
-        return shares.getOrDefault(service.name(), PoolShares.NONE);
+        return outliers.shares().getOrDefault(service.name(), PoolShares.NONE);
     }
 }

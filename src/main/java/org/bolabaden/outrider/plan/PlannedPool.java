@@ -3,6 +3,7 @@ package org.bolabaden.outrider.plan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 
 /**
- * The plan of a service without a single primary, and what the next plan needs of it. Pure.
+ * The plan of a service, and what the next plan needs of it. Pure.
  *
  * @param again when a weight could change without anything else changing
  * @param drained the backends that take no new sessions because of a drain
@@ -29,32 +30,36 @@ record PlannedPool(
     }
 
     static PlannedPool of(Service service, PlanInput input, Map<BackendId, String> muted) {
-        PoolPlan pool = new PoolPlan(service, input);
-        Map<BackendId, Instant> back = RecentlyUndrained.of(service, input, pool.drained());
-        PoolWeights weights = new PoolWeights(input, input.shares(service), back, pool.servers());
-        List<ServerPlan> servers = service.readsOf()
-                .map(primary -> new ReadPool(primary, input).complete(weights.servers()))
-                .orElseGet(() -> OneAtATime.of(service, weights.servers(), input));
+        PoolFacts pool = PoolFacts.of(service, input);
+        List<ServerPlan> servers = ServerRule.decide(pool);
+        Map<BackendId, Instant> back = new HashMap<>();
+        for (Backend backend : service.backends()) {
+            PoolWeights.undrained(pool, backend.id()).ifPresent(since -> back.put(backend.id(), since));
+        }
         return new PlannedPool(
-                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive()),
-                weights.again(),
-                pool.drained(),
+                new ServicePlan(service, servers, pool.panic(), muted, service.isExclusive(), PoolOptions.of(pool)),
+                PoolWeights.nextStep(pool, servers),
+                pool.drains().drained(),
                 back);
     }
 
     /**
      * Returns all that the service's plan rests on besides the rules, so that the plan is made again only if that has changed. Empty
-     * if it also rests on the time or on another service.
+     * if it also rests on the time, a primary or another service.
      */
     static Optional<List<Object>> inputs(Service service, PlanInput input) {
-        if (service.readsOf().isPresent()
+        if (service.primary().isPresent()
+                || service.readsOf().isPresent()
                 || !service.dependsOn().isEmpty()
                 || !service.maintenance().isEmpty()) {
             return Optional.empty();
         }
-        List<Object> inputs = new ArrayList<>(3 + 3 * service.backends().size());
+        List<Object> inputs = new ArrayList<>(6 + 4 * service.backends().size());
         inputs.add(service);
         inputs.add(input.shares(service));
+        inputs.add(input.outliers().sharedLately().contains(service.name()));
+        inputs.add(input.outliers().byLoad().contains(service.name()));
+        inputs.add(input.outliers().countedApart().contains(service.name()));
         inputs.add(input.before().panic().contains(service.name()));
         for (Backend backend : service.backends()) {
             Optional<BackendSnapshot> held = input.held(backend);
@@ -63,6 +68,7 @@ record PlannedPool(
             }
             inputs.add(held.get().verdict());
             inputs.add(held.get().answer());
+            inputs.add(input.ejection(backend));
             inputs.add(input.drain(service, backend));
         }
         return Optional.of(inputs);

@@ -27,9 +27,7 @@ import org.bolabaden.outrider.support.observe.LastResults;
 
 /**
  * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same
- * input gives the same plan. For each service, {@link PoolPlan} decides which backends may get sessions, and
- * {@link PoolWeights} how many each gets. {@link PrimaryPlan} plans a service with a single primary; its replicas, if
- * they serve reads, are a separate pool that {@link ReadPool} completes.
+ * input gives the same plan. The {@link ServerRule}s decide each service.
  */
 public final class Planner {
     private final Sources known;
@@ -90,8 +88,8 @@ public final class Planner {
         Routed routed = known.routed().get();
         Configuration running = routed.running();
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
-        OutlierRules outliers = new OutlierRules(known.outliers().get());
-        known.board().snapshot().forEach((id, health) -> held.put(id, outliers.judged(id, BackendSnapshot.of(health))));
+        Outliers outliers = known.outliers().get();
+        known.board().snapshot().forEach((id, health) -> held.put(id, BackendSnapshot.of(health)));
         Instant now = clock.instant();
         Drains drains = known.drained().apply(now);
         PlanResult decision = plan(
@@ -102,7 +100,7 @@ public final class Planner {
                         held,
                         known.primaries().get(),
                         drains,
-                        outliers.outliers().shares(),
+                        outliers,
                         memory,
                         now),
                 pools);
@@ -117,7 +115,7 @@ public final class Planner {
                 .anyMatch(one -> one == null || one.verdict().status() == BackendVerdict.Status.UNVERIFIED);
         return new Made(
                 new PlanUpdate(
-                        outliers.applied(decision.plan()).with(routed.fleet().apply(drains)),
+                        decision.plan().with(routed.fleet().apply(drains)),
                         running,
                         undecided,
                         byTime,
@@ -154,10 +152,6 @@ public final class Planner {
         EventSilences silences = new EventSilences(input.registry(), input.drains(), input::alive, input.now());
         Stream.Builder<Instant> again = Stream.builder();
         input.registry().services().forEach((name, service) -> {
-            if (service.primary().isPresent()) {
-                services.put(name, exclusive(service, input, silences));
-                return;
-            }
             Supplier<PlannedPool> anew = () -> PlannedPool.of(service, input, muted(service, silences));
             PlannedPool pool = PlannedPool.inputs(service, input)
                     .map(inputs -> last.of(name, inputs, anew))
@@ -180,11 +174,6 @@ public final class Planner {
                         input.drains().at(input.now()).closures()),
                 new PlanCarryOver(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
-    }
-
-    private static ServicePlan exclusive(Service service, PlanInput input, EventSilences silences) {
-        List<ServerPlan> servers = new PrimaryPlan(service, input).servers();
-        return new ServicePlan(service, servers, Optional.empty(), muted(service, silences), true);
     }
 
     private static Map<BackendId, String> muted(Service service, EventSilences silences) {

@@ -2,116 +2,124 @@ package org.bolabaden.outrider.plan;
 
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.weights.WeightShare;
-import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Turns a pool's shares into weights. A server has one share: the controller's, or that of its slow start if that is smaller. Slow start
- * is left out for a server that serves alone, and in a pool that needs every server. Pure.
- */
+/** The rules that lower a weight. A server has one share: the controller's, or that of its slow start if that is smaller. Pure. */
 final class PoolWeights {
-    private final PlanInput input;
-    private final PoolShares shares;
-    private final Map<BackendId, Instant> undrained;
-    private final List<ServerPlan> servers;
-    private final Stream.Builder<Instant> again = Stream.builder();
+    private PoolWeights() {}
 
-    /**
-     * Computes the weights of the servers.
-     *
-     * @param undrained when each formerly drained backend got sessions again
-     * @param full the servers, each with its full weight
-     */
-    PoolWeights(PlanInput input, PoolShares shares, Map<BackendId, Instant> undrained, List<ServerPlan> full) {
-        this.input = input;
-        this.shares = shares;
-        this.undrained = undrained;
-        List<ServerPlan> ready = full.stream().filter(PoolWeights::hasWeight).toList();
-        Map<BackendId, WeightShare> lowered = ready.size() > 1 ? lowered(ready) : Map.of();
-        int scale = lowered.isEmpty()
-                ? 1
-                : Weight.scaleFor(ready.stream()
-                        .mapToInt(server -> server.weight().value())
-                        .max()
-                        .orElseThrow());
-        servers = full.stream()
-                .map(server -> hasWeight(server)
-                        ? weighed(server, scale, lowered.get(server.backend().id()))
-                        : server)
+    static List<ServerPlan> byController(PoolFacts pool, List<ServerPlan> servers) {
+        Map<BackendId, WeightShare> lowered =
+                pool.input().shares(pool.service()).lowered();
+        if (lowered.isEmpty() || servers.stream().filter(ServerPlan::hasWeight).count() < 2) {
+            return servers;
+        }
+        return limited(
+                servers,
+                ServerRule.WEIGHTS,
+                server -> Optional.ofNullable(lowered.get(server.backend().id())));
+    }
+
+    static List<ServerPlan> bySlowStart(PoolFacts pool, List<ServerPlan> servers) {
+        return pool.input()
+                .rules()
+                .slowStart()
+                .map(SlowStart::new)
+                .map(ramp -> limited(
+                        servers,
+                        ServerRule.SLOW_START,
+                        server -> rampStart(pool, server, servers)
+                                .map(since -> ramp.share(since, pool.input().now()))
+                                .filter(share -> !share.equals(Percent.FULL))
+                                .map(share -> new WeightShare(share, "slow start: " + share + " of its weight"))))
+                .orElse(servers);
+    }
+
+    /** Returns when a weight could change without anything else changing; empty: never. */
+    static Optional<Instant> nextStep(PoolFacts pool, List<ServerPlan> servers) {
+        return pool.input()
+                .rules()
+                .slowStart()
+                .map(SlowStart::new)
+                .flatMap(ramp -> servers.stream()
+                        .filter(server -> server.share().isPresent())
+                        .flatMap(server -> rampStart(pool, server, servers).stream())
+                        .flatMap(since -> ramp.nextStep(since, pool.input().now()).stream())
+                        .min(Comparator.naturalOrder()));
+    }
+
+    /** Returns when the server came back after being down or drained. Empty if it serves alone, or its pool needs every server. */
+    private static Optional<Instant> rampStart(PoolFacts pool, ServerPlan server, List<ServerPlan> servers) {
+        PlanInput input = pool.input();
+        Backend backend = server.backend();
+        boolean needed = input.shares(pool.service()).overloaded().isPresent()
+                || input.is(backend, verdict -> verdict.rule() == DecidingRule.NEEDED)
+                || servers.stream()
+                        .noneMatch(other -> other.hasWeight()
+                                && other.role() == server.role()
+                                && !other.backend().equals(backend));
+        return needed
+                ? Optional.empty()
+                : Stream.of(input.held(backend).flatMap(BackendSnapshot::recovered), undrained(pool, backend.id()))
+                        .flatMap(Optional::stream)
+                        .max(Comparator.naturalOrder());
+    }
+
+    /** Returns when the backend's drain ended, for as long as slow start needs that. */
+    static Optional<Instant> undrained(PoolFacts pool, BackendId id) {
+        PlanCarryOver before = pool.input().before();
+        Instant now = pool.input().now();
+        Instant since = before.drained().contains(id) ? now : before.undrained().get(id);
+        return since == null || pool.drains().drained().contains(id)
+                ? Optional.empty()
+                : pool.input()
+                        .rules()
+                        .slowStart()
+                        .filter(time -> now.isBefore(since.plus(time)))
+                        .map(_ -> since);
+    }
+
+    private static List<ServerPlan> limited(
+            List<ServerPlan> servers, ServerRule rule, Function<ServerPlan, Optional<WeightShare>> share) {
+        return servers.stream()
+                .map(server -> share.apply(server)
+                        .filter(_ -> server.hasWeight())
+                        .map(part -> server.limited(rule, part))
+                        .orElse(server))
                 .toList();
     }
 
-    private static boolean hasWeight(ServerPlan server) {
-        return server.admin() == Admin.READY && server.weight().value() > 0;
+    /** Turns the shares into weights. All are raised by one factor where they are too small to be lowered. */
+    static List<ServerPlan> inWholeNumbers(PoolFacts pool, List<ServerPlan> servers) {
+        int scale = servers.stream().allMatch(server -> server.share().isEmpty())
+                ? 1
+                : Weight.scaleFor(servers.stream()
+                        .mapToInt(server -> server.weight().value())
+                        .max()
+                        .orElseThrow());
+        Optional<String> overload = pool.input().shares(pool.service()).overloaded();
+        return servers.stream()
+                .map(server -> server.hasWeight() ? weighed(server, scale, overload) : server)
+                .toList();
     }
 
-    /** Returns the servers with their final weights. */
-    List<ServerPlan> servers() {
-        return servers;
-    }
-
-    /** When a weight could change without anything else changing; empty: never. */
-    Optional<Instant> again() {
-        return again.build().min(Comparator.naturalOrder());
-    }
-
-    private Map<BackendId, WeightShare> lowered(List<ServerPlan> ready) {
-        long active =
-                ready.stream().filter(server -> server.role() == Role.ACTIVE).count();
-        Map<BackendId, WeightShare> lowered = new HashMap<>();
-        for (ServerPlan server : ready) {
-            BackendId id = server.backend().id();
-            boolean needed = (server.role() == Role.ACTIVE ? active : ready.size() - active) == 1
-                    || shares.overloaded().isPresent()
-                    || server.caveats().contains(ServerPlan.Caveat.NEEDED);
-            Stream.concat(
-                            Stream.ofNullable(shares.lowered().get(id)),
-                            needed ? Stream.empty() : ramp(server.backend()).stream())
-                    .min(Comparator.comparing(WeightShare::percent))
-                    .ifPresent(share -> lowered.put(id, share));
-        }
-        return lowered;
-    }
-
-    private ServerPlan weighed(ServerPlan server, int scale, @Nullable WeightShare share) {
-        ServerPlan scaled = scale == 1
-                ? server
-                : server.weighing(new Weight(scale * server.weight().value()));
-        ServerPlan shared = share == null ? scaled : scaled.sharing(share);
-        return shares.overloaded()
-                .map(why -> shared.because("the pool is overloaded: " + why))
-                .orElse(shared);
-    }
-
-    private Optional<WeightShare> ramp(Backend backend) {
-        return input.rules()
-                .slowStart()
-                .map(SlowStart::new)
-                .flatMap(ramp -> back(backend).map(since -> {
-                    ramp.nextStep(since, input.now()).ifPresent(again::add);
-                    return ramp.share(since, input.now());
-                }))
-                .filter(share -> !share.equals(Percent.FULL))
-                .map(share -> new WeightShare(share, "slow start: " + share + " of its weight"));
-    }
-
-    /** Returns when the backend got sessions again after being down or drained; empty if it never was either. */
-    private Optional<Instant> back(Backend backend) {
-        return Stream.concat(
-                        input.held(backend).flatMap(BackendSnapshot::recovered).stream(),
-                        Optional.ofNullable(undrained.get(backend.id())).stream())
-                .max(Comparator.naturalOrder());
+    private static ServerPlan weighed(ServerPlan server, int scale, Optional<String> overload) {
+        Weight full = new Weight(scale * server.weight().value());
+        ServerPlan weighed = server.share()
+                .map(part ->
+                        server.weighing(part.percent().of(full), server.share()).because(part.why()))
+                .orElseGet(() -> scale == 1 ? server : server.weighing(full, Optional.empty()));
+        return overload.map(why -> weighed.because("the pool is overloaded: " + why))
+                .orElse(weighed);
     }
 }

@@ -1,16 +1,13 @@
 package org.bolabaden.outrider.plan;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
 /**
@@ -26,14 +23,12 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  * reason.
  */
 record PrimaryPlan(Service service, PlanInput circumstances) {
-    /**
-     * Returns the plan of each backend. At most one is ready, except at the start, while the primary is still unknown.
-     */
-    List<ServerPlan> servers() {
-        Primary primary = circumstances.primary(service.name());
-        return service.backends().stream()
-                .map(backend -> drained(server(backend, primary)))
-                .toList();
+    /** Returns the backend's plan. At most one is ready, except at the start, while the primary is still unknown. */
+    static ServerPlan of(Decision decision) {
+        PoolFacts pool = decision.server().pool();
+        PrimaryPlan plan = new PrimaryPlan(pool.service(), pool.input());
+        return plan.drained(plan.server(
+                decision.server().backend(), pool.input().primary(pool.service().name())));
     }
 
     private ServerPlan drained(ServerPlan server) {
@@ -42,7 +37,8 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 .map(drain -> server.admin() != Admin.READY
                         ? server.because(drain.toString())
                         : drain.forced()
-                                ? server.draining(drain.toString())
+                                ? server.overruled(ServerRule.DRAIN, Admin.DRAIN, server.reason(), Handling.PLAIN)
+                                        .because("takes no new sessions: " + drain)
                                 : server.because(drain + ", but no other backend can serve"))
                 .orElse(server);
     }
@@ -68,27 +64,26 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
     }
 
     private ServerPlan ready(Backend backend, String reason) {
-        return new ServerPlan(
+        return plan(
+                backend, Admin.READY, reason, circumstances.alive(backend.id()) ? Order.APPLY : Order.SERVE_AS_IF_UP);
+    }
+
+    private ServerPlan plan(Backend backend, Admin admin, String reason, Order order) {
+        return ServerPlan.of(
                 backend,
-                Admin.READY,
-                backend.weight(),
+                admin,
                 Role.ACTIVE,
                 circumstances.address(backend),
+                ServerRule.PRIMARY,
                 reason,
-                circumstances.alive(backend.id()) ? Set.of() : Set.of(Caveat.AS_IF_UP));
+                Handling.of(order));
     }
 
     private ServerPlan out(Backend backend, String what, String why) {
         String down = down(backend)
                 .map(verdict -> Status.DOWN.word() + ": " + verdict.reason() + "; ")
                 .orElse("");
-        return new ServerPlan(
-                backend,
-                Admin.MAINT,
-                Weight.ZERO,
-                Role.ACTIVE,
-                circumstances.address(backend),
-                down + what + "; " + why);
+        return plan(backend, Admin.MAINT, down + what + "; " + why, Order.APPLY);
     }
 
     private Optional<BackendVerdict> down(Backend backend) {

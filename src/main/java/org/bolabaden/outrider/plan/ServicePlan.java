@@ -8,6 +8,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.outliers.Rotation;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
 
 /**
@@ -23,31 +24,27 @@ public record ServicePlan(
         List<ServerPlan> servers,
         Optional<String> panic,
         Map<BackendId, String> muted,
-        boolean exclusive)
+        boolean exclusive,
+        PoolOptions options)
         implements Rotation.Members {
     public ServicePlan {
         servers = List.copyOf(servers);
         muted = Map.copyOf(muted);
     }
 
+    /** Creates the plan of a service that needs no options. */
+    public ServicePlan(
+            Service service,
+            List<ServerPlan> servers,
+            Optional<String> panic,
+            Map<BackendId, String> muted,
+            boolean exclusive) {
+        this(service, servers, panic, muted, exclusive, PoolOptions.NONE);
+    }
+
     /** Returns a copy with these servers. */
     public ServicePlan with(List<ServerPlan> others) {
-        return new ServicePlan(service, others, panic, muted, exclusive);
-    }
-
-    /** Returns true if Traefik shall count the requests of each server apart. */
-    public boolean countedApart() {
-        return has(ServerPlan.Caveat.COUNTED_APART);
-    }
-
-    /** Returns true if the service's local servers are to get no more visitors than the others. */
-    public boolean isShared() {
-        return has(ServerPlan.Caveat.SHARED);
-    }
-
-    /** Returns true if one of the servers has that caveat. */
-    public boolean has(ServerPlan.Caveat caveat) {
-        return servers.stream().anyMatch(server -> server.caveats().contains(caveat));
+        return new ServicePlan(service, others, panic, muted, exclusive, options);
     }
 
     public boolean hasLoweredWeight() {
@@ -58,7 +55,7 @@ public record ServicePlan(
         return hasLoweredWeight()
                 ? with(servers.stream()
                         .map(server -> server.weight().value() > 0
-                                ? server.weighing(server.backend().weight())
+                                ? server.weighing(server.backend().weight(), Optional.empty())
                                 : server)
                         .toList())
                 : this;
@@ -79,8 +76,7 @@ public record ServicePlan(
     @Override
     public Stream<Backend> readyOrHeld() {
         return servers.stream()
-                .filter(server -> server.admin() == ServerPlan.Admin.READY
-                        || server.caveats().contains(ServerPlan.Caveat.HELD))
+                .filter(server -> server.admin() == ServerPlan.Admin.READY || server.is(Order.RESERVE))
                 .map(ServerPlan::backend);
     }
 

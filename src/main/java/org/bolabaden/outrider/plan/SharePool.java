@@ -24,7 +24,7 @@ public record SharePool(String name, RouteVariant variant, List<Server> servers)
     /** Returns the service's pools, one for each scheme. A service that has not shared its visitors lately has none. */
     public static Stream<SharePool> of(ServicePlan plan, Forwarding forwarding) {
         ServiceName service = plan.service().name();
-        if (!forwarding.waysBack().containsKey(service) || !plan.has(ServerPlan.Caveat.SHARED_LATELY)) {
+        if (!forwarding.waysBack().containsKey(service) || !plan.options().sharedLately()) {
             return Stream.empty();
         }
         return plan.service().route().stream()
@@ -49,6 +49,6 @@ public record SharePool(String name, RouteVariant variant, List<Server> servers)
 
     /** With {@code leastconn}, a server that fails at once is always idle, and would get most requests whatever its weight. */
     private static HopShare orNothing(HopShare share) {
-        return share.weight().value() <= TRICKLE ? new HopShare(Weight.ZERO, share.caveats()) : share;
+        return share.weight().value() <= TRICKLE ? new HopShare(Weight.ZERO, share.handling()) : share;
     }
 }

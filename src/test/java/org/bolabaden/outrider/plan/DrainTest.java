@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -97,8 +98,7 @@ class DrainTest {
         assertThat(situation.server(ONE).admin()).isEqualTo(Admin.DRAIN);
         assertThat(situation.server(TWO).admin()).isEqualTo(Admin.MAINT);
         assertThat(situation.server(TWO).reason()).endsWith("; " + WORDS);
-        assertThat(situation.server(THREE).caveats().contains(ServerPlan.Caveat.AS_IF_UP))
-                .isTrue();
+        assertThat(situation.server(THREE).is(Order.SERVE_AS_IF_UP)).isTrue();
     }
 
     @Test

@@ -160,7 +160,7 @@ class HealthEventReporterTest {
                 SITE.name(),
                 new ServicePlan(
                         SITE,
-                        List.of(new ServerPlan(
+                        List.of(ServerPlans.of(
                                 CHILD,
                                 ServerPlan.Admin.MAINT,
                                 Weight.ZERO,

@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,7 +38,7 @@ class OneAtATimeTest {
                 held,
                 Map.of(),
                 Drains.NONE,
-                Map.of(),
+                Outliers.NONE,
                 PlanCarryOver.NONE,
                 Situation.NOW);
         return Planner.plan(1, input).plan().services().get(ledger.name()).servers();
@@ -62,7 +62,7 @@ class OneAtATimeTest {
                     .matches(ServerPlan::serving)
                     .matches(server -> server.backend().node().value().equals(serving));
             assertThat(servers)
-                    .allMatch(server -> server.serving() != server.caveats().contains(Caveat.PASSED_OVER));
+                    .allMatch(server -> server.serving() != server.handling().passedOver());
         }
     }
 }

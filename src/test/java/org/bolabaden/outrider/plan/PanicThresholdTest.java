@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -33,10 +34,8 @@ class PanicThresholdTest {
 
         assertThat(situation.servers()).allMatch(ServerPlan::serving);
         assertThat(situation.service("site").panic()).contains("1 of 4 backends are up, fewer than 30%");
-        assertThat(situation.server(ONE).caveats().contains(ServerPlan.Caveat.AS_IF_UP))
-                .isFalse();
-        assertThat(situation.server(TWO).caveats().contains(ServerPlan.Caveat.AS_IF_UP))
-                .isTrue();
+        assertThat(situation.server(ONE).is(Order.SERVE_AS_IF_UP)).isFalse();
+        assertThat(situation.server(TWO).is(Order.SERVE_AS_IF_UP)).isTrue();
         assertThat(situation.server(TWO).reason()).contains("as if it were up", "1 of 4", "down: a test says so");
     }
 

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.junit.jupiter.api.Test;
 
 /** When a node sends visitors on to others although it has a container itself, which its Traefik would prefer. */
@@ -37,7 +37,7 @@ class PassedOverTest {
                 Map.of(home.id(), here, other.id(), judged(Status.UP, DecidingRule.FIRST_CHECK, 200)),
                 Map.of(),
                 drains,
-                Map.of(),
+                Outliers.NONE,
                 PlanCarryOver.NONE,
                 NOW);
         return Planner.plan(1, input)
@@ -46,8 +46,8 @@ class PassedOverTest {
                 .get(SHOP.name())
                 .servers()
                 .getFirst()
-                .caveats()
-                .contains(Caveat.PASSED_OVER);
+                .handling()
+                .passedOver();
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -151,8 +152,7 @@ class PlannerTest {
                 plan(List.of(PEER, OTHER_PEER), verdicts(PEER, Status.HELD, OTHER_PEER, Status.DOWN));
 
         assertThat(servers.get(0).serving()).isTrue();
-        assertThat(servers.get(0).caveats().contains(ServerPlan.Caveat.AS_IF_UP))
-                .isFalse();
+        assertThat(servers.get(0).is(Order.SERVE_AS_IF_UP)).isFalse();
         assertThat(servers.get(0).reason()).startsWith("flapping, serves because no other backend is up: ");
         assertThat(servers.get(1).admin()).isEqualTo(Admin.MAINT);
     }
@@ -262,9 +262,8 @@ class PlannerTest {
             boolean ready = server.admin() == Admin.READY;
             couldServe |= alive && full > 0;
             assertThat(server.weight().value()).isBetween(ready && full > 0 ? 1 : 0, full * scale);
-            assertThat(server.caveats().contains(ServerPlan.Caveat.AS_IF_UP)).isIn(ready && !alive, ready);
-            assertThat(server.caveats().contains(ServerPlan.Caveat.AS_IF_UP))
-                    .isIn(false, plan.panic().isPresent());
+            assertThat(server.is(Order.SERVE_AS_IF_UP)).isIn(ready && !alive, ready);
+            assertThat(server.is(Order.SERVE_AS_IF_UP)).isIn(false, plan.panic().isPresent());
             assertThat(server.reason()).isNotBlank();
         }
         if (couldServe) {

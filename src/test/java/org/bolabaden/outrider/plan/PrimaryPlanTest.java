@@ -25,6 +25,7 @@ import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.junit.jupiter.api.Test;
@@ -81,8 +82,7 @@ class PrimaryPlanTest {
                 .up(THREE);
 
         assertThat(ready(situation)).containsExactly(TWO.id());
-        assertThat(situation.server(TWO).caveats().contains(ServerPlan.Caveat.AS_IF_UP))
-                .isTrue();
+        assertThat(situation.server(TWO).is(Order.SERVE_AS_IF_UP)).isTrue();
     }
 
     @Test

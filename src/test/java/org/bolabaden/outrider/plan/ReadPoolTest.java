@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.junit.jupiter.api.Test;
 
@@ -55,12 +56,7 @@ class ReadPoolTest {
             Situation situation = replicaIs(away);
 
             assertThat(reads(situation)).containsExactly(READS_ONE.id());
-            assertThat(situation
-                            .service("site-ro")
-                            .servers()
-                            .getFirst()
-                            .caveats()
-                            .contains(ServerPlan.Caveat.AS_IF_UP))
+            assertThat(situation.service("site-ro").servers().getFirst().is(Order.SERVE_AS_IF_UP))
                     .isTrue();
             assertThat(situation.service("site-ro").servers().getFirst().reason())
                     .startsWith("the primary, answers reads because no replica can; down");

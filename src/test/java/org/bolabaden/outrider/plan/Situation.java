@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.PrimarySource;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
@@ -47,6 +49,7 @@ public final class Situation {
     private final Map<ServiceName, PrimarySource> sources = new LinkedHashMap<>();
     private final Map<ServiceName, Primary> primaries = new LinkedHashMap<>();
     private final Map<ServiceName, ServiceName> readPools = new LinkedHashMap<>();
+    private final Map<BackendId, String> ejected = new LinkedHashMap<>();
     private PoolRules rules = PoolRules.DEFAULT;
     private PlanCarryOver before = PlanCarryOver.NONE;
     private Drains drains = Drains.NONE;
@@ -106,6 +109,11 @@ public final class Situation {
 
     Situation recovered(Backend backend, Duration ago) {
         return with(backend, new BackendSnapshot(verdict(Status.UP), Optional.of(NOW.minus(ago)), 0));
+    }
+
+    Situation ejected(Backend backend) {
+        ejected.put(backend.id(), "GET / answers 500");
+        return up(backend);
     }
 
     Situation shares(PoolShares asked) {
@@ -234,7 +242,15 @@ public final class Situation {
     }
 
     PlanInput circumstances() {
-        return new PlanInput(registry(), rules, held, primaries, drains, shares, before, now);
+        return new PlanInput(
+                registry(),
+                rules,
+                held,
+                primaries,
+                drains,
+                new Outliers(ejected, shares, Set.of(), Set.of(), Set.of()),
+                before,
+                now);
     }
 
     EventSilences mutes() {

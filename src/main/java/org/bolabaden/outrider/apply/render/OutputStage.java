@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -101,7 +102,7 @@ public final class OutputStage implements Stage, CauseSource {
                     .filter(service -> service.service().route().isPresent()
                             && service.servers().size() > 1)
                     .flatMap(service -> service.servers().stream())
-                    .filter(server -> server.caveats().contains(ServerPlan.Caveat.ABSENT))
+                    .filter(server -> server.is(Order.OMIT))
                     .map(ServerPlan::backend)
                     .toList();
         }

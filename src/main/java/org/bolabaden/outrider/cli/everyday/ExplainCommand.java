@@ -132,7 +132,11 @@ public final class ExplainCommand extends JsonCommand {
                             backend.state(),
                             backend.weight(),
                             backend.node(),
-                            backend.planReason() + muted(service, backend));
+                            backend.planReason()
+                                    + muted(service, backend)
+                                    + backend.planRule()
+                                            .map(" (rule: %s)"::formatted)
+                                            .orElse(""));
             out.println(
                     backend.serving() && backend.failing().isEmpty()
                             ? terminal.good(line)

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
@@ -31,7 +32,7 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
     static VisitedService of(ServicePlan plan, Map<String, List<Service>> byHost) {
         Service service = plan.service();
         List<ServerPlan> serving = plan.servers().stream()
-                .filter(server -> server.serving() && !server.caveats().contains(ServerPlan.Caveat.AS_IF_UP))
+                .filter(server -> server.serving() && !server.is(Order.SERVE_AS_IF_UP))
                 .toList();
         List<String> paths = service.site().reach().paths();
         boolean alone = paths.isEmpty()
@@ -39,8 +40,7 @@ record VisitedService(Service service, List<Backend> serving, String path, Optio
                         .allMatch(host -> byHost.getOrDefault(host, List.of()).size() < 2);
         String path = serving.stream()
                 .findFirst()
-                .filter(server -> (alone || service.route().isPresent())
-                        && !server.caveats().contains(ServerPlan.Caveat.NEVER_PASSED))
+                .filter(server -> (alone || service.route().isPresent()) && !server.is(Order.SERVE_UNVERIFIED))
                 .flatMap(server -> pageOf(server.backend().check()))
                 .or(() -> service.route().map(DiscoveredRoute::path))
                 .or(() -> paths.stream().findFirst().map(HostClaim::stem))

@@ -22,10 +22,14 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.WeightShare;
+import org.bolabaden.outrider.plan.Handling;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServerPlans;
+import org.bolabaden.outrider.plan.ServerRule;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -79,35 +83,36 @@ public final class Plans {
                         new Weight(percent),
                         Role.ACTIVE,
                         Optional.empty(),
+                        ServerRule.WEIGHTS,
                         "test",
-                        Set.of(),
+                        Handling.PLAIN,
                         Optional.of(new WeightShare(new Percent(percent), "slow"))));
         return this;
     }
 
     public Plans asIfUp(String host, int port) {
         services.get(service)
-                .add(new ServerPlan(
+                .add(ServerPlans.of(
                         backend(host, port, Optional.empty()),
                         Admin.READY,
                         Weight.DEFAULT,
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        Set.of(ServerPlan.Caveat.AS_IF_UP)));
+                        Handling.of(Order.SERVE_AS_IF_UP)));
         return this;
     }
 
     public Plans unchecked(String host, int port) {
         services.get(service)
-                .add(new ServerPlan(
+                .add(ServerPlans.of(
                         backend(host, port, Optional.empty()),
                         Admin.MAINT,
                         Weight.ZERO,
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        Set.of(ServerPlan.Caveat.UNCHECKED, ServerPlan.Caveat.UNPROVEN)));
+                        new Handling(Order.AWAIT_CHECK, true, false, false)));
         return this;
     }
 
@@ -126,7 +131,7 @@ public final class Plans {
     public Plans tls(String host) {
         Backend backend = backend(host, 443, Optional.of(URI.create("https://" + host)));
         services.get(service)
-                .add(new ServerPlan(
+                .add(ServerPlans.of(
                         backend,
                         Admin.READY,
                         Weight.DEFAULT,
@@ -138,7 +143,7 @@ public final class Plans {
 
     public Plans server(String host, int port, Admin admin, int weight, Role role, Optional<InetAddress> address) {
         services.get(service)
-                .add(new ServerPlan(
+                .add(ServerPlans.of(
                         backend(host, port, Optional.empty()), admin, new Weight(weight), role, address, "test"));
         return this;
     }

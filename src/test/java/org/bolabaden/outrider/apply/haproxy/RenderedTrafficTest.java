@@ -21,6 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -304,7 +305,7 @@ class RenderedTrafficTest {
     private static ServerPlan downIfLocal(ServerPlan server) {
         return !server.backend().local()
                 ? server
-                : new ServerPlan(
+                : ServerPlans.of(
                         server.backend(), Admin.MAINT, server.weight(), server.role(), server.address(), "test");
     }
 }

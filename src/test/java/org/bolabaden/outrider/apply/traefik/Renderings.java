@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
@@ -33,9 +32,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Handling;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PoolOptions;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -183,7 +185,8 @@ public final class Renderings {
                         service.backends().stream().map(this::server).toList(),
                         Optional.empty(),
                         Map.of(),
-                        false)));
+                        false,
+                        new PoolOptions(!forwarding.waysBack().isEmpty(), false, false, false, false, false, false))));
         TraefikRouters routers = around.map(others -> RouterPlanner.decide(services, traefik, others, List.of())
                         .routers())
                 .orElse(TraefikRouters.ALONE);
@@ -205,17 +208,19 @@ public final class Renderings {
 
     private ServerPlan server(Backend backend) {
         boolean ready = up.test(backend);
-        Set<Caveat> shared = forwarding.waysBack().isEmpty() ? Set.of() : Set.of(Caveat.SHARED);
-        return new ServerPlan(
+
+        return ServerPlans.of(
                 backend,
                 ready ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT,
                 ready ? backend.weight() : Weight.ZERO,
                 ServerPlan.Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                passedOver.test(backend)
-                        ? Set.of(Caveat.PASSED_OVER)
-                        : !ready && held.test(backend) ? Set.of(Caveat.HELD) : shared);
+                new Handling(
+                        !ready && held.test(backend) ? Order.RESERVE : Order.APPLY,
+                        false,
+                        passedOver.test(backend),
+                        false));
     }
 
     public static ServiceBuilder service(String name) {

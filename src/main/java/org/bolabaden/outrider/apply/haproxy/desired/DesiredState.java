@@ -3,7 +3,6 @@ package org.bolabaden.outrider.apply.haproxy.desired;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +21,11 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.plan.Handling;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,8 @@ public record DesiredState(List<Pool> pools) {
      * @param port the port to connect to
      * @param initialWeight the weight with which it is added
      * @param backup whether it is added as {@code backup}
-     * @param caveats what qualifies its state, such as that it was never checked
+     * @param followed whether it comes from a followed HAProxy and has no primary, so that it is never added, moved or deleted
+     * @param handling how its state is carried out
      */
     public record Server(
             ServerRef ref,
@@ -87,17 +88,15 @@ public record DesiredState(List<Pool> pools) {
             int port,
             Weight initialWeight,
             boolean backup,
-            Set<Caveat> caveats) {
-        public Server {
-            caveats = Set.copyOf(caveats);
-        }
+            boolean followed,
+            Handling handling) {
 
         public boolean ready() {
             return admin == Admin.READY;
         }
 
-        public boolean is(Caveat caveat) {
-            return caveats.contains(caveat);
+        public boolean is(Order order) {
+            return handling.order() == order;
         }
 
         /** Returns a copy that is ready at its present address, although our checks do not say so. */
@@ -111,18 +110,18 @@ public record DesiredState(List<Pool> pools) {
                     port,
                     initialWeight,
                     backup,
-                    Set.of(Caveat.AS_IF_UP));
+                    false,
+                    Handling.of(Order.SERVE_AS_IF_UP));
         }
 
-        Server with(Caveat caveat) {
-            Set<Caveat> more = new HashSet<>(caveats);
-            more.add(caveat);
-            return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, more);
+        Server leftToHaproxy() {
+            Handling left = new Handling(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
+            return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, followed, left);
         }
 
         /** Returns a copy of this server with the given state, weight and address. */
         Server with(Admin state, Weight share, Optional<InetAddress> where) {
-            return new Server(ref, backend, state, share, where, port, initialWeight, backup, caveats);
+            return new Server(ref, backend, state, share, where, port, initialWeight, backup, followed, handling);
         }
     }
 
@@ -191,13 +190,15 @@ public record DesiredState(List<Pool> pools) {
         }
 
         private Pool pool(ServicePlan service, String backend) {
-            boolean hasLocal = service.service().hasLocal() && !service.exclusive() && !service.isShared();
+            boolean hasLocal = service.service().hasLocal()
+                    && !service.exclusive()
+                    && !service.options().shared();
             String edge = DerivedBackends.edge(backend);
             boolean followed = service.service().isFollowed();
             List<Server> servers = service.servers().stream()
                     .filter(server -> !followed
                             || binding.servers().containsKey(server.backend().id()))
-                    .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal))
+                    .map(server -> server(server, ref(server.backend(), backend, edge), hasLocal, service.exclusive()))
                     .toList();
             List<ServerRef> leftOver = new ArrayList<>(surplus.getOrDefault(backend, List.of()));
             leftOver.addAll(surplus.getOrDefault(edge, List.of()));
@@ -218,6 +219,7 @@ public record DesiredState(List<Pool> pools) {
             ProxyStats whole = actual.backendStats().get(backend);
             UserWrittenBackends written = new UserWrittenBackends(
                     List.copyOf(found.values()),
+                    service.options().shared(),
                     whole == null ? "" : whole.algorithm(),
                     all.stream()
                             .collect(Collectors.partitioningBy(server -> backups.test(server.ref())))
@@ -262,14 +264,14 @@ public record DesiredState(List<Pool> pools) {
             // name: the address may be outdated.
             boolean named = found.state().fqdn().isPresent()
                     && ServerMatcher.literal(found.plan().backend()).isPresent();
-            boolean slot = !server.is(Caveat.FOLLOWED)
+            boolean slot = !server.followed()
                     && found.state()
                             .sharesName(members.getOrDefault(server.ref().backend(), List.of()));
-            boolean stays = named || slot || server.is(Caveat.FOLLOWED) || userFiles.mayResolve(found.state());
+            boolean stays = named || slot || server.followed() || userFiles.mayResolve(found.state());
             // A check of one address of a name says nothing of a slot that has another.
             boolean checkedElsewhere =
                     slot && !exclusive && !server.address().equals(found.state().address());
-            return (checkedElsewhere ? server.with(Caveat.LEFT_TO_HAPROXY) : server)
+            return (checkedElsewhere ? server.leftToHaproxy() : server)
                     .with(
                             server.admin(),
                             exclusive ? primaryWeight(server, found.state()) : written.weight(server.ref()),
@@ -310,7 +312,10 @@ public record DesiredState(List<Pool> pools) {
             List<Server> servers = service.servers().stream()
                     .filter(server -> server.backend().local())
                     .map(local -> server(
-                            local, new ServerRef(companion, local.backend().id().serverName()), true))
+                            local,
+                            new ServerRef(companion, local.backend().id().serverName()),
+                            true,
+                            service.exclusive()))
                     .toList();
             Set<ServerRef> kept = servers.stream().map(Server::ref).collect(Collectors.toSet());
             return servers.isEmpty()
@@ -325,7 +330,7 @@ public record DesiredState(List<Pool> pools) {
                             false));
         }
 
-        private Server server(ServerPlan plan, ServerRef ref, boolean hasLocal) {
+        private Server server(ServerPlan plan, ServerRef ref, boolean hasLocal, boolean exclusive) {
             Backend backend = plan.backend();
             boolean toBackUp = hasLocal && !backend.local();
             boolean backup = actual.server(ref).isPresent() ? backups.test(ref) : toBackUp;
@@ -333,10 +338,7 @@ public record DesiredState(List<Pool> pools) {
                     && plan.role() == Role.FALLBACK
                     && !backup
                     && backend.followed().isEmpty();
-            Set<Caveat> caveats = new HashSet<>(plan.caveats());
-            if (waits && !caveats.contains(Caveat.PASSED_OVER)) {
-                caveats.add(Caveat.UNPROVEN);
-            }
+
             return new Server(
                     ref,
                     backend.id(),
@@ -348,7 +350,8 @@ public record DesiredState(List<Pool> pools) {
                     backend.address().port(),
                     new Weight(Math.max(1, backend.weight().value())),
                     toBackUp,
-                    caveats);
+                    backend.followed().isPresent() && !exclusive,
+                    waits ? plan.handling().whileWaiting() : plan.handling());
         }
     }
 }

@@ -104,6 +104,7 @@ final class HopBackends {
                 target.address().port(),
                 Weight.DEFAULT,
                 false,
-                share.caveats());
+                false,
+                share.handling());
     }
 }

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
  * Keeps the last serving servers of a pool in service. A plan goes by our checks, and does not see that HAProxy holds
@@ -51,10 +51,10 @@ final class LastServers {
     }
 
     private static boolean stillAnswers(Server server, ActualState actual) {
-        return server.is(Caveat.FOLLOWED)
+        return server.followed()
                 && !actual.backup(server.ref())
-                && !server.is(Caveat.DRAINED)
-                && (server.is(Caveat.ANSWERS) || server.is(Caveat.HELD));
+                && !server.is(Order.KEEP_DRAINED)
+                && (server.is(Order.PREFER_TO_NONE) || server.is(Order.RESERVE));
     }
 
     private static boolean serves(Server server, Pool pool, ActualState actual) {
@@ -78,13 +78,13 @@ final class LastServers {
      */
     private static boolean mayStay(Server server, ServerState now, Pool pool) {
         boolean contested = pool.handWritten() && mayBeAlive(server, now) && server.admin() == Admin.MAINT;
-        return contested || server.is(Caveat.UNPROVEN);
+        return contested || server.handling().keptIfLast();
     }
 
     private static boolean mayBeAlive(Server server, ServerState now) {
         return now.checkEnabled()
                 || (!now.checkConfigured()
-                        && (server.is(Caveat.ANSWERS) || (server.is(Caveat.FOLLOWED) && !server.is(Caveat.UNCHECKED))));
+                        && (server.is(Order.PREFER_TO_NONE) || (server.followed() && !server.is(Order.AWAIT_CHECK))));
     }
 
     private static Server kept(Server server, ServerState now, Pool pool) {
@@ -98,8 +98,8 @@ final class LastServers {
                 && server.admin() == Admin.MAINT
                 && mayBeAlive(server, now)
                 && now.admin() == Admin.READY
-                && !server.is(Caveat.FORBIDDEN)
-                && !server.is(Caveat.DRAINED)) {
+                && !server.is(Order.BLOCK)
+                && !server.is(Order.KEEP_DRAINED)) {
             return server.asIfUp(server.weight().value() == 0 ? new Weight(now.initialWeight()) : server.weight());
         }
         Weight weight = pool.handWritten() && server.weight().value() > 0 ? server.weight() : new Weight(now.weight());
@@ -113,7 +113,7 @@ final class LastServers {
                         .orElse(server))
                 .toList();
         // Put off removing serving servers that left the registry while any server of the pool awaits its first check.
-        boolean awaited = pool.servers().stream().anyMatch(server -> server.is(Caveat.UNCHECKED));
+        boolean awaited = pool.servers().stream().anyMatch(server -> server.is(Order.AWAIT_CHECK));
         List<ServerRef> surplus = pool.surplus().stream()
                 .filter(ref -> !awaited
                         || actual.server(ref).filter(ServerState::serving).isEmpty())

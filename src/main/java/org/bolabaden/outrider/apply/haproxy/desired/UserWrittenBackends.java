@@ -52,15 +52,20 @@ public final class UserWrittenBackends {
      * Takes the facts of one backend.
      *
      * @param servers the plan's servers that exist in HAProxy
+     * @param shared true if the plan prefers no local server
      * @param algorithm the backend's balancing algorithm; empty if unknown
      * @param pools all of the backend's servers: the active ones, and the backups
      * @param foreign the servers whose weights an operator or an agent has set
      */
     UserWrittenBackends(
-            List<Found> servers, String algorithm, Collection<List<ServerState>> pools, Set<ServerRef> foreign) {
+            List<Found> servers,
+            boolean shared,
+            String algorithm,
+            Collection<List<ServerState>> pools,
+            Set<ServerRef> foreign) {
         this.servers = servers;
         this.spreads = spreads(algorithm);
-        this.localFirst = mayPrefer();
+        this.localFirst = !shared && mayPrefer();
         this.registryTells = registryTells();
         Map<ServerRef, Percent> shares = new HashMap<>();
         pools.forEach(pool -> pool.forEach(server -> weights.put(server.ref(), new Weight(server.initialWeight()))));
@@ -152,7 +157,6 @@ public final class UserWrittenBackends {
     private boolean mayPrefer() {
         return spreads
                 && servers.stream().anyMatch(server -> !isLocal(server))
-                && servers.stream().noneMatch(server -> server.plan().caveats().contains(ServerPlan.Caveat.SHARED))
                 && servers.stream()
                         .anyMatch(server -> isLocal(server) && server.state().serving())
                 && servers.stream().noneMatch(Found::backup)

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -85,7 +85,7 @@ final class CheckConflicts {
 
     private static boolean disputed(DesiredState.Server server, ActualState actual) {
         return server.ready()
-                && !server.is(Caveat.AS_IF_UP)
+                && !server.is(Order.SERVE_AS_IF_UP)
                 && actual.server(server.ref())
                         .filter(now -> now.checkedDown() && !now.markedDown())
                         .isPresent();

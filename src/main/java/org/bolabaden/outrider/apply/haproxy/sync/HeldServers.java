@@ -14,8 +14,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
  * Holds hand-written servers down in a way that ends with Outrider, even after {@code kill -9}.
@@ -68,10 +68,10 @@ final class HeldServers {
         boolean out = server.admin() == Admin.MAINT;
         if (server.ready()) {
             // A dead last server is left to HAProxy's check, but our check may still be the first to see it return.
-            changes.setDown(ref, !exclusive && server.is(Caveat.AS_IF_UP) && now.checkedDown());
+            changes.setDown(ref, !exclusive && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {
             handBack.add(new Command.SetState(ref, Admin.READY));
-        } else if (server.is(Caveat.LEFT_TO_HAPROXY) && now.checkConfigured()) {
+        } else if (server.handling().leftToHaproxy() && now.checkConfigured()) {
             changes.setDown(ref, false);
         } else if (change.down()) {
             if (out && (now.checkEnabled() || now.agentEnabled())) {

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
  * Records our changes to servers that a user wrote by hand, because we undo only our own changes. A drain, maintenance
@@ -130,8 +130,9 @@ final class OwnServerChanges {
         if (server.admin() == Admin.DRAIN && now.admin() == Admin.DRAIN) {
             change(now.ref(), before -> before.withAdmin(Admin.DRAIN));
         }
-        boolean agrees =
-                server.ready() && !server.is(Caveat.AS_IF_UP) && server.weight().value() == now.weight();
+        boolean agrees = server.ready()
+                && !server.is(Order.SERVE_AS_IF_UP)
+                && server.weight().value() == now.weight();
         if ((agrees && now.weight() != now.initialWeight()) || WeightScale.isMarked(now)) {
             adoptWeight(now);
         }

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
  * Computes the commands that bring HAProxy from its actual to its desired state; none if they are equal. Pure.
@@ -165,7 +165,7 @@ final class ServerDiff {
      * stays drained until its first check.
      */
     private static boolean isListedAgain(DesiredState.Server server, ServerState now) {
-        return server.is(Caveat.UNCHECKED)
+        return server.is(Order.AWAIT_CHECK)
                 && now.admin() == Admin.DRAIN
                 && now.checkConfigured()
                 && !now.checkEnabled();
@@ -183,7 +183,7 @@ final class ServerDiff {
                 || limits.touched().userFiles().isOutriders(now.ref())) {
             return true;
         }
-        boolean passes = server.ready() && !server.is(Caveat.AS_IF_UP) && !server.is(Caveat.NEVER_PASSED);
+        boolean passes = server.ready() && !server.handling().servesUnproven();
         return passes && (!now.checkEnabled() || now.operational() == 0);
     }
 
@@ -231,7 +231,7 @@ final class ServerDiff {
                 now.checkedDown() || (now.admin() == Admin.DRAIN && now.operational() == 0 && now.checkConfigured());
         if (checkedDown
                 && !pool.handWritten()
-                && !server.is(Caveat.AS_IF_UP)
+                && !server.is(Order.SERVE_AS_IF_UP)
                 && limits.mayForceUp().test(server.ref())) {
             phases.last.add(new HealthUp(server.ref()));
         }

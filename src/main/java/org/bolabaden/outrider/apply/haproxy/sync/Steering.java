@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -54,7 +54,7 @@ public record Steering(Map<String, String> backends, List<Service> unsteered) {
 
     /** Before its first check a backend has no address by which its server could be found. */
     private static boolean isChecked(ServicePlan service) {
-        return service.servers().stream().noneMatch(server -> server.caveats().contains(Caveat.UNCHECKED));
+        return service.servers().stream().noneMatch(server -> server.is(Order.AWAIT_CHECK));
     }
 
     /** Returns the sections whose services none of these templates can give to a proxy. */

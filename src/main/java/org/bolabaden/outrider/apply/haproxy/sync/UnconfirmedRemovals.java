@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.health.followed.WrittenCheck;
-import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.Handling.Order;
 
 /**
  * Knows the hand-written servers that only Outrider has taken out. Every other server returns by HAProxy's {@code rise}. These return at
@@ -99,7 +99,7 @@ final class UnconfirmedRemovals {
     }
 
     private static boolean isHealthy(DesiredState.Server server) {
-        return server.ready() && !server.is(ServerPlan.Caveat.AS_IF_UP);
+        return server.ready() && !server.is(Order.SERVE_AS_IF_UP);
     }
 
     private static boolean serves(DesiredState.Server server, ActualState actual) {

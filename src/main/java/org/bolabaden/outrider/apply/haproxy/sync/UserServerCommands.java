@@ -10,8 +10,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
  * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
@@ -38,7 +38,7 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
             // The rise in a template is only the net beneath Outrider's checks.
             boolean passed = limits.touched().isRendered(now.ref())
                     && limits.onlyConnects().test(now)
-                    && !server.is(Caveat.AS_IF_UP);
+                    && !server.is(Order.SERVE_AS_IF_UP);
             if (exclusive || passed || !now.checkConfigured() || (now.markedDown() && isHeld(now))) {
                 in.add(new HealthUp(now.ref()));
                 return;
@@ -56,7 +56,7 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
 
     /** No earlier release has steered a followed server, so a mark that Outrider has no record of is the operator's. */
     private boolean keepsOperatorsMark(Server server) {
-        return server.is(Caveat.FOLLOWED) && !exclusive;
+        return server.followed() && !exclusive;
     }
 
     private boolean isHeld(ServerState now) {
@@ -100,13 +100,13 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
 
     /** Adds the commands that drain a hand-written server or hold it down. */
     void out(Server server, ServerState now, List<Command> out) {
-        if (server.is(Caveat.UNCHECKED)) {
+        if (server.is(Order.AWAIT_CHECK)) {
             return;
         }
         if (!keepsOperatorsMark(server)) {
             resumeChecks(now, out);
         }
-        if (server.admin() == Admin.DRAIN || server.is(Caveat.DRAINED) || needsDrain(now)) {
+        if (server.admin() == Admin.DRAIN || server.is(Order.KEEP_DRAINED) || needsDrain(now)) {
             if (now.admin() == Admin.READY) {
                 out.add(new SetState(now.ref(), Admin.DRAIN));
             }
@@ -115,7 +115,7 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
                 out.add(new SetState(now.ref(), Admin.MAINT));
             }
         } else if (now.admin() == Admin.READY) {
-            if (!server.is(Caveat.LEFT_TO_HAPROXY)) {
+            if (!server.handling().leftToHaproxy()) {
                 hold(now, out);
             }
         } else if (wouldOutlastUs(now)) {

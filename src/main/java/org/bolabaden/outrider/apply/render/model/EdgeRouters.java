@@ -21,9 +21,9 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /** Derives from a plan the Traefik routers that forward the requests of discovered routes to other nodes. Pure. */
@@ -94,8 +94,8 @@ final class EdgeRouters {
                 && variant.except().isEmpty()
                 && !route.sticky()
                 && !(plan.service().hasLocal() && plan.service().copies().standsIn())
-                && !plan.countedApart()
-                && !plan.isShared()
+                && !plan.options().countedApart()
+                && !plan.options().shared()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
                 && (variant.hopKind() != RouteVariant.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
     }
@@ -106,9 +106,7 @@ final class EdgeRouters {
      */
     private static boolean hasProvenCertificates(List<ServerPlan> others) {
         return (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
-                && others.stream()
-                        .noneMatch(server -> server.caveats().contains(Caveat.AS_IF_UP)
-                                || server.caveats().contains(Caveat.NEVER_PASSED));
+                && others.stream().noneMatch(server -> server.handling().servesUnproven());
     }
 
     private static EdgeRouter joined(List<EdgeRouter> routers) {
@@ -151,7 +149,7 @@ final class EdgeRouters {
         // visitors.
         List<EdgeRouter.Place> places = listener.map(
                         own -> List.of(new EdgeRouter.Place(own.url().toString(), 1, "")))
-                .orElseGet(() -> places(others, route, variant));
+                .orElseGet(() -> places(others, route, variant, plan.options().countedApart()));
         boolean raised = isPassedOver(plan)
                 && (others.stream().anyMatch(EdgeRouters::isUp)
                         || (isOutOfTurn(plan) && plan.service().hasLocal()));
@@ -226,12 +224,12 @@ final class EdgeRouters {
     private boolean isDead(ServerPlan server) {
         NodeName node = server.backend().node();
         if (gone.dead().contains(node)) {
-            return !isUp(server) || server.caveats().contains(Caveat.AS_IF_UP);
+            return !isUp(server) || server.is(Order.SERVE_AS_IF_UP);
         }
         return gone.unanswered().contains(node)
                 && server.admin() == ServerPlan.Admin.MAINT
-                && !server.caveats().contains(Caveat.UNPROVEN)
-                && !server.caveats().contains(Caveat.ABSENT);
+                && !server.handling().keptIfLast()
+                && !server.is(Order.OMIT);
     }
 
     /** Returns the mark of the node whose copy serves, if the copies serve one at a time and this node has one. */
@@ -257,7 +255,7 @@ final class EdgeRouters {
     private static List<ServerPlan> others(ServicePlan plan, RouteVariant variant) {
         return plan.servers().stream()
                 .filter(server -> variant.edges().containsKey(server.backend().node()))
-                .filter(server -> !server.caveats().contains(Caveat.FORBIDDEN))
+                .filter(server -> !server.is(Order.BLOCK))
                 .filter(server -> !isOutOfTurn(plan)
                         || plan.service()
                                 .turn()
@@ -280,28 +278,25 @@ final class EdgeRouters {
      * and answers 503. Former twins would otherwise pass a request to each other until the limit of hops refuses it.
      */
     private static boolean hasLostAllCopies(ServicePlan plan) {
-        return plan.service().hasLocal()
-                && plan.servers().stream().allMatch(server -> server.caveats().contains(Caveat.ABSENT));
+        return plan.service().hasLocal() && plan.servers().stream().allMatch(server -> server.is(Order.OMIT));
     }
 
     /** Returns true if this node's container must get no visitors now, or there is none. */
     static boolean isPassedOver(ServicePlan plan) {
         return plan.servers().stream()
                 .filter(server -> server.backend().local())
-                .allMatch(server -> server.caveats().contains(Caveat.PASSED_OVER)
-                        || server.caveats().contains(Caveat.ABSENT));
+                .allMatch(server -> server.handling().passedOver());
     }
 
     /**
      * Returns the other nodes that may serve the route. If none may, returns those that are not known to have lost the
      * container. Of copies that take turns, that is the next one that stands by.
      */
-    private static List<EdgeRouter.Place> places(List<ServerPlan> others, DiscoveredRoute route, RouteVariant variant) {
+    private static List<EdgeRouter.Place> places(
+            List<ServerPlan> others, DiscoveredRoute route, RouteVariant variant, boolean apart) {
         List<ServerPlan> up = others.stream().filter(EdgeRouters::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
-                ? others.stream()
-                        .filter(server -> !server.caveats().contains(Caveat.ABSENT))
-                        .toList()
+                ? others.stream().filter(server -> !server.is(Order.OMIT)).toList()
                 : up;
         if (route.copies().takesTurns() && up.isEmpty()) {
             asked = others.stream()
@@ -320,9 +315,7 @@ final class EdgeRouters {
                                         variant.edges().get(server.backend().node())),
                                 route.http2()),
                         up.isEmpty() ? 1 : server.weight().value() / unit,
-                        server.caveats().contains(Caveat.COUNTED_APART)
-                                ? server.backend().id().serverName()
-                                : ""))
+                        apart ? server.backend().id().serverName() : ""))
                 .toList();
     }
 

@@ -5,8 +5,8 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -94,7 +94,7 @@ final class ServerModels {
 
     private static ServerModel server(ServerPlan plan, boolean localFirst, boolean single) {
         Backend backend = plan.backend();
-        boolean forbidden = plan.caveats().contains(Caveat.FORBIDDEN);
+        boolean forbidden = plan.is(Order.BLOCK);
         String host = forbidden ? NOWHERE : backend.address().host();
         String address =
                 forbidden ? NOWHERE : plan.address().map(ServerModels::literal).orElse(host);
@@ -109,7 +109,7 @@ final class ServerModels {
                 backend.local(),
                 localFirst && !backend.local(),
                 plan.admin() == ServerPlan.Admin.READY,
-                plan.caveats().contains(Caveat.HELD),
+                plan.is(Order.RESERVE),
                 plan.admin().word(),
                 plan.admin() == ServerPlan.Admin.READY ? plan.weight().value() : 0,
                 backend.weight().value(),

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -33,11 +34,11 @@ public record ShareRouter(int priority, String to, List<String> urls) {
     static ShareRouter of(Forwarding forwarding, ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
         ServiceName service = plan.service().name();
         Optional<Forwarding.Target> back = forwarding.wayBack(service, variant.scheme());
-        if (back.isEmpty() || !plan.isShared()) {
+        if (back.isEmpty() || !plan.options().shared()) {
             return NONE;
         }
         List<ServerPlan> serving = plan.servers().stream()
-                .filter(server -> server.serving() && !server.caveats().contains(ServerPlan.Caveat.AS_IF_UP))
+                .filter(server -> server.serving() && !server.is(Order.SERVE_AS_IF_UP))
                 .toList();
         List<ServerPlan> twins = serving.stream()
                 .filter(server -> variant.edges().containsKey(server.backend().node()))

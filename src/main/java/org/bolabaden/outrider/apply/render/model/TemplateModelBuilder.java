@@ -23,8 +23,6 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerPlan;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -224,14 +222,14 @@ public final class TemplateModelBuilder {
     private static ServiceModel service(ServicePlan plan, String directHost, SiteModel site, RoutersModel routers) {
         Service service = plan.service();
         boolean primary = service.isExclusive();
-        boolean localFirst = isLocalFirst(service) && !plan.isShared();
+        boolean localFirst = isLocalFirst(service) && !plan.options().shared();
         List<ServerModel> servers = ServerModels.servers(plan, localFirst);
-        List<PoolModel> pools = (plan.isShared()
+        List<PoolModel> pools = (plan.options().shared()
                         ? ServerModels.sharedPools(service, servers)
                         : ServerModels.pools(service, servers))
                 .stream()
-                        .map(pool -> plan.has(ServerPlan.Caveat.BY_LOAD) ? pool.spreadByLoad() : pool)
-                        .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
+                        .map(pool -> plan.options().byLoad() ? pool.spreadByLoad() : pool)
+                        .map(pool -> plan.options().countedApart() ? pool.countedApart() : pool)
                         .toList();
         return new ServiceModel(
                 service.name().value(),
@@ -288,10 +286,6 @@ public final class TemplateModelBuilder {
                 : "another program listens there on this node";
     }
 
-    private static boolean has(ServicePlan plan, Caveat caveat) {
-        return plan.servers().stream().anyMatch(server -> server.caveats().contains(caveat));
-    }
-
     private static CheckModel check(ServicePlan plan) {
         Service service = plan.service();
         Check check = service.backends().isEmpty()
@@ -300,7 +294,7 @@ public final class TemplateModelBuilder {
         long interval = check.schedule().interval().toMillis();
         long timeout = check.schedule().timeout().toMillis();
         CheckModel connection = new CheckModel("tcp", "", "", "", "", "", false, interval, timeout, false);
-        if (has(plan, Caveat.NEVER_PASSED)) {
+        if (plan.options().connectOnly()) {
             return connection;
         }
         return switch (check) {
@@ -324,10 +318,11 @@ public final class TemplateModelBuilder {
                                 .orElse(service.name().value()),
                         http.expect().status().toString(),
                         http.expect().body().orElse(""),
-                        http.expect().status().equals(StatusRanges.ANY_ANSWER) && !has(plan, Caveat.UNUSUAL_ANSWER),
+                        http.expect().status().equals(StatusRanges.ANY_ANSWER)
+                                && !plan.options().unusualAnswer(),
                         interval,
                         timeout,
-                        has(plan, Caveat.BUSY));
+                        plan.options().patient());
             default -> connection;
         };
     }

@@ -100,6 +100,7 @@ final class PassedServiceJson {
                 RULE,
                 new ServiceJson.Evidence(0, Optional.empty(), 0, Optional.empty()),
                 0,
+                Optional.empty(),
                 planReason(copy, backend.local()),
                 Optional.empty(),
                 Optional.empty(),

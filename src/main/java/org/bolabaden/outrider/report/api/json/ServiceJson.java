@@ -79,6 +79,7 @@ public final class ServiceJson {
      * @param serving whether new sessions go to it now, according to the proxy
      * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
      *     plan does not have it ready
+     * @param planRule the rule that decided its state and weight; absent for a passed name
      * @param planReason why the plan gives it that state and weight
      * @param muted why its events are muted
      * @param containers the containers behind it; absent if its node's Docker names none
@@ -106,6 +107,7 @@ public final class ServiceJson {
             String rule,
             Evidence evidence,
             long flapPenalty,
+            Optional<String> planRule,
             String planReason,
             Optional<String> muted,
             Optional<LastCheck> lastCheck,
@@ -298,6 +300,7 @@ public final class ServiceJson {
                         evidence.penalty(),
                         evidence.heldDownSince()),
                 Math.round(health.flap().penalty(Instant.now())),
+                Optional.of(server.rule().word()),
                 server.reason(),
                 plan.muted(backend.id()),
                 health.last().map(last -> check(backend.check().type(), last)),

@@ -23,6 +23,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,7 @@ class DesiredStateTest {
     }
 
     private static ServerPlan planned(Backend backend, Role role) {
-        return new ServerPlan(backend, Admin.READY, new Weight(70), role, Optional.empty(), "a test says so");
+        return ServerPlans.of(backend, Admin.READY, new Weight(70), role, Optional.empty(), "a test says so");
     }
 
     private static Plan plan(boolean exclusive, Backend... backends) {

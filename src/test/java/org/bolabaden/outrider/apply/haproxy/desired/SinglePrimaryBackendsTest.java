@@ -11,6 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.plan.Handling;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,8 @@ class SinglePrimaryBackendsTest {
                 6_379,
                 Weight.DEFAULT,
                 false,
-                Set.of());
+                false,
+                Handling.PLAIN);
     }
 
     private static SinglePrimaryBackends of(Admin a, Admin b) {

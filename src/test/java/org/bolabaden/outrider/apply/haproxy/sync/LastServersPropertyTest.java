@@ -29,11 +29,13 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.plan.Handling;
+import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
-import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
@@ -122,14 +124,14 @@ class LastServersPropertyTest {
 
     private static ServerPlan plan(Backend backend, Wish wish) {
         boolean ready = wish.admin() == Admin.READY;
-        return new ServerPlan(
+        return ServerPlans.of(
                 backend,
                 wish.admin(),
                 ready ? Weight.DEFAULT : Weight.ZERO,
                 ready ? wish.role() : Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                ready || wish.proven() ? Set.of() : Set.of(Caveat.UNPROVEN));
+                new Handling(Order.APPLY, !ready && !wish.proven(), false, false));
     }
 
     @Provide

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -14,6 +13,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
@@ -32,14 +32,8 @@ public record LoadedModel(Path directory, String watcher, String keys) {
         NodeSettings settings = files.settings();
         Service shop = files.registry(settings).services().values().iterator().next();
         Backend backend = shop.backends().getFirst();
-        ServerPlan server = new ServerPlan(
-                backend,
-                ServerPlan.Admin.READY,
-                backend.weight(),
-                ServerPlan.Role.ACTIVE,
-                Optional.empty(),
-                "up",
-                Set.of());
+        ServerPlan server = ServerPlans.of(
+                backend, ServerPlan.Admin.READY, backend.weight(), ServerPlan.Role.ACTIVE, Optional.empty(), "up");
         Plan plan = new Plan(
                 1, Map.of(shop.name(), new ServicePlan(shop, List.of(server), Optional.empty(), Map.of(), false)));
         NodeSettings.Template template =

@@ -27,6 +27,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.tls.CheckTls;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class TemplateModelBuilderTest {
 
     private static ServerPlan server(String node, boolean local, Admin admin, int weight) {
         Backend backend = TestBackends.backend("app.example.org", node, 80, local, Weight.DEFAULT);
-        return new ServerPlan(backend, admin, new Weight(weight), Role.ACTIVE, Optional.empty(), "test");
+        return ServerPlans.of(backend, admin, new Weight(weight), Role.ACTIVE, Optional.empty(), "test");
     }
 
     private static ServicePlan http(String name, List<String> aliases, ServerPlan... servers) {
@@ -247,7 +248,7 @@ class TemplateModelBuilderTest {
     @Test
     void aServerThatDoesNotServeHasNoWeightAndAnAddressIsTakenWhenKnown() {
         ServerPlan plain = server("peer1", false, Admin.MAINT, 100);
-        ServerPlan known = new ServerPlan(
+        ServerPlan known = ServerPlans.of(
                 plain.backend(),
                 Admin.READY,
                 new Weight(7),

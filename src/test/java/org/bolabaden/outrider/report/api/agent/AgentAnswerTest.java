@@ -17,6 +17,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class AgentAnswerTest {
 
     private static Optional<String> asked(String question, ServerPlan.Admin admin, int weight, Drains drains) {
         Service service = TestBackends.service(BACKEND);
-        ServerPlan server = new ServerPlan(
+        ServerPlan server = ServerPlans.of(
                 BACKEND, admin, new Weight(weight), ServerPlan.Role.ACTIVE, Optional.empty(), "its check\nfailed");
         Plan plan = new Plan(
                 1,

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.plan;
+
+import java.util.List;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.outliers.Outliers;
+import org.bolabaden.outrider.health.verdicts.DecidingRule;
+
+/**
+ * How the proxies shall balance and health-check a whole pool.
+ *
+ * @param shared the pool has a local server, and does not prefer it
+ * @param sharedLately HAProxy keeps what spillover needs, so that the next peak takes no reload
+ * @param byLoad Traefik gives a request to the server with the fewest open ones
+ * @param countedApart Traefik counts the requests of each server apart
+ * @param connectOnly a proxy's health check only connects, because ours has never passed
+ * @param patient a proxy's health check must not take out a busy server
+ * @param unusualAnswer a server passes with a status that Traefik takes for a failure, such as 401
+ */
+public record PoolOptions(
+        boolean shared,
+        boolean sharedLately,
+        boolean byLoad,
+        boolean countedApart,
+        boolean connectOnly,
+        boolean patient,
+        boolean unusualAnswer) {
+    public static final PoolOptions NONE = new PoolOptions(false, false, false, false, false, false, false);
+
+    static PoolOptions of(PoolFacts pool) {
+        if (pool.service().primary().isPresent()) {
+            return NONE;
+        }
+        ServiceName name = pool.service().name();
+        Outliers outliers = pool.input().outliers();
+        List<Candidate> ready = pool.candidates().stream()
+                .filter(server -> !server.isAway() && (server.isUp() || (server.isHeld() && server.isLastResort())))
+                .toList();
+        return new PoolOptions(
+                pool.shared().isPresent(),
+                outliers.sharedLately().contains(name),
+                outliers.byLoad().contains(name),
+                outliers.countedApart().contains(name),
+                ready.stream().anyMatch(server -> server.isUpBy(DecidingRule.NEVER_PASSED)),
+                ready.stream().anyMatch(server -> server.isUpBy(DecidingRule.BUSY)),
+                ready.stream().anyMatch(server -> pool.input().answer(server.backend()) >= 400));
+    }
+}

@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.plan;
+
+import java.net.InetAddress;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Role;
+
+/** Plans of servers for the tests of the appliers. */
+public final class ServerPlans {
+    private ServerPlans() {}
+
+    public static ServerPlan of(
+            Backend backend, Admin admin, Weight weight, Role role, Optional<InetAddress> address, String reason) {
+        return of(backend, admin, weight, role, address, reason, Handling.PLAIN);
+    }
+
+    public static ServerPlan of(
+            Backend backend,
+            Admin admin,
+            Weight weight,
+            Role role,
+            Optional<InetAddress> address,
+            String reason,
+            Handling handling) {
+        ServerRule rule =
+                switch (admin) {
+                    case READY -> ServerRule.HEALTHY;
+                    case DRAIN -> ServerRule.DRAIN;
+                    case MAINT -> ServerRule.DOWN;
+                };
+        return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
+    }
+}
