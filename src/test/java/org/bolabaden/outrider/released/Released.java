@@ -46,6 +46,14 @@ public final class Released {
                 .toList();
     }
 
+    /** The oldest and the newest of the releases that left that file or directory, for a long story. */
+    public static List<Path> spanningWith(String file) {
+        return ReleasedProgram.spanning(ReleasedProgram.COMMITS.stream()
+                .map(Released::release)
+                .filter(releasesWith(file)::contains)
+                .toList());
+    }
+
     /** A JSON file that a release wrote. */
     public static JsonNode json(Path file) throws IOException {
         return new ObjectMapper().readTree(file.toFile());

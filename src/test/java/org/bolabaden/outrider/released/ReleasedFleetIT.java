@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The tests look only at what the nodes answer and write, so they hold however the stored files are read.
  */
 @ParameterizedClass
-@MethodSource("org.bolabaden.outrider.released.RecordedFleet#releases")
+@MethodSource("releases")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleasedFleetIT {
     @TempDir
@@ -43,6 +43,10 @@ class ReleasedFleetIT {
 
     private static UpgradedNode birch;
     private static UpgradedNode douglas;
+
+    static List<Path> releases() {
+        return Released.spanningWith("fleet");
+    }
 
     @BeforeParameterizedClassInvocation
     static void upgrade(Path release) throws IOException {
@@ -84,7 +88,9 @@ class ReleasedFleetIT {
         }
     }
 
+    /** This comes first, because a node orders again within a minute, and then shows the failure of that order. */
     @Test
+    @Order(1)
     void theCertificatesTheAccountAndTheOrdersWithTheirFailuresAreKept() {
         for (UpgradedNode node : List.of(birch, douglas)) {
             eventually(() -> assertKept(
@@ -92,7 +98,8 @@ class ReleasedFleetIT {
             // An order may have ended between the release's last report and its stop.
             Path orders = node.recordedFile("state/certificates/orders/orders.json");
             eventually(() -> assertKept(node.report().at("/certificates/orders"), Released.json(orders), "/history"));
-            assertThat(node.get("certificates").toString()).containsPattern("the (authority|CA) refused");
+            eventually(() ->
+                    assertThat(node.get("certificates").toString()).containsPattern("the (authority|CA) refused"));
         }
     }
 

@@ -8,15 +8,16 @@ import org.junit.jupiter.api.Assumptions;
 /** The program of an earlier release, which {@code .ci/released} builds; where it is absent, its tests are skipped. */
 public final class ReleasedProgram {
     /** All releases, from the oldest to the newest. */
-    public static final List<String> COMMITS = List.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a");
+    public static final List<String> COMMITS =
+            List.of("7df14a8", "151b60d", "0946195", "a2d4c0e", "633e50a", "a80d493");
 
     private ReleasedProgram() {}
 
     /** The first and the last of those releases, for a long story. {@code -Doutrider.releases=all} takes them all. */
-    public static List<String> spanning(List<String> commits) {
+    public static <T> List<T> spanning(List<T> releases) {
         return "all".equals(System.getProperty("outrider.releases"))
-                ? commits
-                : List.of(commits.getFirst(), commits.getLast());
+                ? releases
+                : List.of(releases.getFirst(), releases.getLast());
     }
 
     /** Returns true if the command starts an earlier release. */

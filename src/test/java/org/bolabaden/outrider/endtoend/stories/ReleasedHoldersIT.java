@@ -44,7 +44,7 @@ class ReleasedHoldersIT {
     private static ContestedFleet nodes;
 
     static List<Path> releases() {
-        return Released.releasesWith("holders");
+        return Released.spanningWith("holders");
     }
 
     @BeforeParameterizedClassInvocation
