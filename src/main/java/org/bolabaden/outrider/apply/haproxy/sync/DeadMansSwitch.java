@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>One connection stays open with the line {@code wait 20d; COMMANDS}. When the kernel closes it, HAProxy 3.2 and later
  * end the wait and run the rest. {@code shutdown session} on another connection withdraws the line without running it.
  * HAProxy 3.0 goes on waiting, and 2.6 has no {@code wait}. A TCP socket is not used, because a firewall that ends an
- * idle connection would let replicas in under a running Outrider. Confined to the applier's thread.
+ * idle connection would let replicas in under a running Outrider. Nor is a socket whose {@code maxconn} leaves no
+ * connection to spare. Confined to the applier's thread.
  */
 final class DeadMansSwitch implements AutoCloseable {
     // HAProxy's timers end at 24 days.
@@ -37,6 +38,8 @@ final class DeadMansSwitch implements AutoCloseable {
     // The list of that many sessions has 3 MB. A longer one would delay the next failover.
     private static final int MOST_SESSIONS = 10_000;
     private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
+    // One connection waits, one carries Outrider's other commands, and one is the operator's.
+    private static final int MIN_FREE_SLOTS = 3;
 
     private record Armed(OpenConnection connection, String session, List<Command> commands, long at) {}
 
@@ -67,7 +70,7 @@ final class DeadMansSwitch implements AutoCloseable {
         }
         if (armed == null && !fitting.isEmpty() && now - retryAt >= 0 && canWait(actual)) {
             Optional<SocketPath> file = socket.file();
-            if (file.isPresent()) {
+            if (file.isPresent() && (last != null || hasRoom(file.get().path(), now))) {
                 arm(file.get().path(), fitting, now);
             }
         }
@@ -85,6 +88,18 @@ final class DeadMansSwitch implements AutoCloseable {
 
     private static boolean canWait(ActualState actual) {
         return actual.worker().isAtLeast(3, 2) && actual.sessions() <= MOST_SESSIONS;
+    }
+
+    private boolean hasRoom(Path file, long now) {
+        try {
+            if (SocketSlots.areFree(file, MIN_FREE_SLOTS)) {
+                return true;
+            }
+        } catch (IOException ignored) {
+            // A socket that does not answer has no room either.
+        }
+        retryAt = now + PATIENCE;
+        return false;
     }
 
     /** The commands go last, so that a connection which fails before runs none of them. */

@@ -315,6 +315,34 @@ class OwnChangesHaproxyTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "V3_2, 1, 10, false",
+        "V3_4, 2, 10, false",
+        "V3_2, 10, 2, false",
+        "V3_4, 10, 1, false",
+        "V3_2, 3, 10, true",
+        "V3_4, 10, 3, true"
+    })
+    void commandsAreLeftWithHaproxyOnlyIfItsSocketKeepsRoomForTheOperator(
+            HaproxyVersion recent, int ofAllSockets, int ofThisSocket, boolean left) throws IOException {
+        version = recent;
+        start("no-check");
+        applier.close();
+        haproxy.kill();
+        String limits = "level admin maxconn " + ofThisSocket + "\n  stats maxconn " + ofAllSockets;
+        Files.writeString(haproxy.file(), Files.readString(haproxy.file()).replace("level admin", limits));
+        haproxy.restart();
+        List<Command> commands = List.of(new Command.HealthUp(new ServerRef(POOL, "one")));
+
+        try (DeadMansSwitch atOurEnd = new DeadMansSwitch(haproxy.runtime(), Ticker.SYSTEM)) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> atOurEnd.leave(commands, haproxy.read()).isEmpty() == left);
+
+            assertThat(haproxy.byHand("show info")).contains("Pid");
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"V3_2", "V3_4"})
     void anEndRightAfterTheCommandsLeavesNoServerOut(HaproxyVersion recent) throws IOException {
         version = recent;
