@@ -117,6 +117,21 @@ class FollowedHaproxyIT {
     }
 
     @Test
+    void aStandbyIsCheckedNoMoreOftenThanThePrimary() {
+        StatusServer primary = farm.patroni.getFirst();
+        StatusServer standby = farm.patroni.getLast();
+        soon(() -> assertThat(
+                        sidecar.backend(farm.databases.getLast().toString()).toString())
+                .contains("standby_in_haproxy"));
+        int ofPrimary = primary.requestsOfOutrider();
+        int ofStandby = standby.requestsOfOutrider();
+
+        soon(() -> assertThat(primary.requestsOfOutrider()).isGreaterThan(ofPrimary + 7));
+
+        assertThat(standby.requestsOfOutrider() - ofStandby).isBetween(1, primary.requestsOfOutrider() - ofPrimary + 3);
+    }
+
+    @Test
     void anUnknownTcpServerIsAskedOnlyWhenVisitorsFailAndAKillLeavesNoTrace() throws Exception {
         farm.ssh.getLast().close();
         soon(() -> assertThat(visits(farm.sshPort))
@@ -144,6 +159,7 @@ class FollowedHaproxyIT {
         farm.haproxy.configure(farm.file());
         farm.haproxy.reload();
         awaitStatuses(sidecar, "next");
+        assertThat(sidecar.get("/api/v1/overview").body()).doesNotContain("haproxy.cfg has changed");
     }
 
     @Test

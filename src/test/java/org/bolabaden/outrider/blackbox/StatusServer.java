@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class StatusServer implements Closeable {
     private final InetSocketAddress address;
     private final AtomicInteger bare = new AtomicInteger();
+    private final AtomicInteger ofOutrider = new AtomicInteger();
     private volatile int status;
     private ServerSocket listener;
 
@@ -37,7 +38,11 @@ final class StatusServer implements Closeable {
         boolean asked = false;
         try (Socket client = own.accept()) {
             client.setSoTimeout(5_000);
-            asked = client.getInputStream().read(new byte[4_096]) > 0;
+            byte[] request = new byte[4_096];
+            asked = client.getInputStream().read(request) > 0;
+            if (new String(request, StandardCharsets.ISO_8859_1).contains("User-Agent: outrider")) {
+                ofOutrider.incrementAndGet();
+            }
             client.getOutputStream()
                     .write("HTTP/1.0 %d X\r\n\r\n%s".formatted(status, this).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException gone) {
@@ -50,6 +55,10 @@ final class StatusServer implements Closeable {
 
     void answer(int next) {
         status = next;
+    }
+
+    int requestsOfOutrider() {
+        return ofOutrider.get();
     }
 
     int bareConnections() {

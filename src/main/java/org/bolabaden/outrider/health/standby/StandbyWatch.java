@@ -84,8 +84,13 @@ public final class StandbyWatch implements ProbeListener, Stage {
             return judge.onResult(backend, result);
         }
         Duration delay = judge.onResult(backend, result.failing(other.get()));
+        Duration interval = backend.check().schedule().interval();
+        if (other.get().equals(FailureReason.STANDBY_IN_HAPROXY)) {
+            // Only HAProxy's check lets this server in, and its report of a promotion starts a check at once.
+            return interval;
+        }
         // A promotion is to be seen as soon as a recovery.
-        return other.get().isStandby() ? backend.check().schedule().interval().dividedBy(2) : delay;
+        return other.get().isStandby() ? interval.dividedBy(2) : delay;
     }
 
     private synchronized Optional<FailureReason> review(
