@@ -21,13 +21,13 @@ public record HaproxyCheckKeys(CheckDraft draft) {
 
     /**
      * Converts the health check lines of a haproxy.cfg section, and marks them as handled. The last check option wins,
-     * and the section's own {@code http-check} or {@code tcp-check} lines replace those of its defaults.
+     * and the section's own option or steps replace the {@code http-check} or {@code tcp-check} lines of its defaults.
      */
     public static void take(ProxySection section, UnreadLines lines, boolean http, CheckDraft draft) {
         HaproxyCheckKeys check = new HaproxyCheckKeys(draft);
-        List<Line> httpSteps = own(section, lines.take("http-check .+"));
-        List<Line> tcpSteps = own(section, lines.take("tcp-check .+"));
         Optional<Line> option = lines.takeLast(OPTION);
+        List<Line> httpSteps = own(section, option, lines.take("http-check .+"));
+        List<Line> tcpSteps = own(section, option, lines.take("tcp-check .+"));
         String kind = option.map(line -> line.word(1)).orElse(tcpSteps.isEmpty() ? "" : "tcp-check");
         switch (kind) {
             case "" -> {}
@@ -43,10 +43,10 @@ public record HaproxyCheckKeys(CheckDraft draft) {
                 .forEach(line -> draft.close(line + ", which belongs to another kind of check"));
     }
 
-    private static List<Line> own(ProxySection section, List<Line> steps) {
+    private static List<Line> own(ProxySection section, Optional<Line> option, List<Line> steps) {
         List<Line> own =
                 steps.stream().filter(line -> !section.isInherited(line)).toList();
-        return own.isEmpty() ? steps : own;
+        return own.isEmpty() && option.map(section::isInherited).orElse(true) ? steps : own;
     }
 
     private void script(List<Line> steps, boolean http) {

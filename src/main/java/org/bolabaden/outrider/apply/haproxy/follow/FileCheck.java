@@ -1,9 +1,6 @@
 package org.bolabaden.outrider.apply.haproxy.follow;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,90 +8,89 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
-import org.bolabaden.outrider.apply.haproxy.cfg.HaproxyCheckKeys;
+import org.bolabaden.outrider.apply.haproxy.cfg.CertainChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
+import org.bolabaden.outrider.apply.haproxy.cfg.ServerOptions;
 import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.WireProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.CheckText;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.health.standby.RoleChecks;
 
-/** The check that one backend has in haproxy.cfg, as far as Outrider can make the same. It has no effects, and is not thread-safe. */
+/** What haproxy.cfg says of one backend's health check and servers. It has no effects, and is not thread-safe. */
 final class FileCheck {
     private static final Pattern ASKS =
             Pattern.compile("(?s)(option httpchk|(http|tcp)-check (send|expect)|external-check command) .*");
-    // With these options HAProxy's check goes another way than Outrider's could.
-    private static final Pattern UNLIKE =
-            Pattern.compile("crt|source|namespace|socks4|check-(proto|alpn|via-socks4)|fcgi");
-    private static final Duration USUAL_INTERVAL = Duration.ofSeconds(2);
+    // HAProxy keeps the backslash of an escape that it does not know. Such a word is read as a variable, which is never
+    // copied.
+    private static final Pattern RARE_ESCAPE = Pattern.compile("\\\\[^\\s#rn\"']");
+    private static final String DEFAULT_INTERVAL = "2s";
 
-    private final Draft draft = new Draft();
-    private final Map<String, ProxySection.Line> servers = new HashMap<>();
-    private final Map<String, ProxySection.Line> templates = new HashMap<>();
-    private final Map<List<Object>, Optional<Check>> made = new HashMap<>();
-    private final Optional<Duration> timeout;
+    private final Map<String, ServerOptions> servers = new HashMap<>();
+    private final Map<String, ServerOptions> templates = new HashMap<>();
+    private final Optional<CheckCopy> copy;
+    private final Optional<String> timeout;
     private final boolean namesRole;
+    private final boolean checksTls;
     private final List<Integer> clientPorts;
 
-    private FileCheck(ProxySection section, List<HaproxyFrontends.Bind> binds) {
+    private FileCheck(ProxySection section, Optional<ProxySection> certain, List<HaproxyFrontends.Bind> binds) {
+        copy = certain.map(CheckCopy::new);
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
         UnreadLines lines = new UnreadLines(section);
-        HaproxyCheckKeys.take(section, lines, false, draft);
-        timeout = lines.takeLast("timeout check .+").flatMap(line -> duration(line.word(2)));
-        namesRole = section.lines().stream()
-                .map(ProxySection.Line::text)
-                .filter(text -> ASKS.matcher(text).matches())
+        timeout = lines.takeLast("timeout check .+").map(line -> line.word(2));
+        checksTls = lines.takeLast("option ssl-hello-chk|(http|tcp)-check connect(?!.* (port|addr) ).* ssl( .*)?")
+                .isPresent();
+        namesRole = lines.take(ASKS).stream()
                 // A Host header may have any word.
-                .anyMatch(text -> RoleChecks.namesRole(text.replaceFirst("(?is)\\shost[: ].*", "")));
-        List<String> defaults = new ArrayList<>();
+                .anyMatch(line -> RoleChecks.namesRole(line.text().replaceFirst("(?is)\\shost[: ].*", "")));
+        ServerOptions defaults = ServerOptions.NONE;
         for (ProxySection.Line line : lines.rest()) {
             switch (line.word(0)) {
-                case "default-server" -> defaults.addAll(0, line.words());
-                case "server" -> servers.put(line.word(1), options(line, defaults));
-                case "server-template" -> templates.put(line.word(1), options(line, defaults));
+                case "default-server" -> defaults = defaults.and(wordsFrom(1, line));
+                case "server" -> servers.put(line.word(1), defaults.and(wordsFrom(3, line)));
+                case "server-template" -> templates.put(line.word(1), defaults.and(wordsFrom(4, line)));
                 default -> {}
             }
         }
     }
 
-    /** Returns the checks of a file's backends, by their names. */
-    static Map<String, FileCheck> byBackend(String text) {
+    /**
+     * Reads a file's backends, by their names.
+     *
+     * @param changed true if the file has changed since HAProxy loaded it, so that no check is copied
+     */
+    static Map<String, FileCheck> byBackend(String text, boolean changed) {
         Map<String, List<HaproxyFrontends.Bind>> binds = HaproxyFrontends.parse(text);
-        return ProxySection.of(text, true).stream()
+        // A file without defaults may be one of several that HAProxy has loaded.
+        List<ProxySection> sections = ProxySection.of(RARE_ESCAPE.matcher(text).replaceAll("\\$"), false);
+        Map<String, ProxySection> certain = changed ? Map.of() : CertainChecks.of(sections);
+        return sections.stream()
                 .filter(ProxySection::isBackend)
                 .collect(Collectors.toMap(
                         ProxySection::name,
-                        section -> new FileCheck(section, binds.getOrDefault(section.name(), List.of())),
+                        section -> new FileCheck(
+                                section,
+                                Optional.ofNullable(certain.get(section.name())),
+                                binds.getOrDefault(section.name(), List.of())),
                         (first, _) -> first));
     }
 
-    /** Puts the server's own options before the defaults, so that the first of a kind counts. */
-    private static ProxySection.Line options(ProxySection.Line line, List<String> defaults) {
-        return new ProxySection.Line(
-                line.number(),
-                Stream.concat(line.words().stream().skip(3), defaults.stream()).toList());
+    private static List<String> wordsFrom(int first, ProxySection.Line line) {
+        return line.words().stream().skip(first).toList();
     }
 
-    private Optional<ProxySection.Line> options(ServerState server) {
+    private Optional<ServerOptions> options(ServerState server) {
         String name = server.ref().server();
         return Optional.ofNullable(servers.get(name))
                 .or(() -> templates.keySet().stream()
-                        .filter(name::startsWith)
+                        .filter(prefix -> name.startsWith(prefix)
+                                && name.substring(prefix.length()).matches("[0-9]+"))
                         .max(Comparator.comparingInt(String::length))
                         .map(templates::get));
-    }
-
-    private static boolean has(ProxySection.Line options, String flag) {
-        return options.words().stream()
-                .filter(word -> word.equals(flag) || word.equals("no-" + flag))
-                .findFirst()
-                .equals(Optional.of(flag));
     }
 
     /** Returns the port at which the backend's clients arrive; empty if there are several, or none is known. */
@@ -106,88 +102,46 @@ final class FileCheck {
         return namesRole;
     }
 
-    /** Returns how HAProxy speaks to the server. Whether its certificate is valid is left to HAProxy's check. */
-    WireProtocol wire(ServerState server, Optional<String> host) {
-        ProxySection.Line options = options(server).orElse(new ProxySection.Line(0, List.of()));
-        int proxy = options.words().stream().anyMatch(word -> word.startsWith("send-proxy-v2"))
-                ? 2
-                : has(options, "send-proxy") ? 1 : 0;
-        return new WireProtocol(
-                has(options, "ssl"), false, options.after("proto").equals("h2"), proxy, host);
+    /** Returns true if HAProxy's check uses TLS at the server's own port, as it may where HAProxy passes the clients' TLS through. */
+    boolean showsTlsPort(ServerState server) {
+        return server.checkedWhereItServes()
+                && (checksTls
+                        || options(server).filter(ServerOptions::checksWithTls).isPresent());
     }
 
-    /** Returns the server's check; empty if it has none, if that only connects, or if a part of it is not understood. */
+    /** Returns how HAProxy speaks to the server. Whether its certificate is valid is left to HAProxy's check. */
+    WireProtocol wire(ServerState server, Optional<String> host) {
+        ServerOptions options = options(server).orElse(ServerOptions.NONE);
+        return new WireProtocol(
+                server.tls(), false, options.value("proto").equals(Optional.of("h2")), options.proxyProtocol(), host);
+    }
+
+    /** Returns a copy of the server's check; empty if it has none, if that only connects, or if the copy is not certain. */
     Optional<Check> of(ServerState server, Check.Schedule usual) {
-        if (!draft.whole
-                || !server.checkEnabled()
-                || draft.check.path("type").asText("tcp").equals("tcp")) {
+        if (copy.isEmpty() || !server.checkEnabled()) {
             return Optional.empty();
         }
         return options(server)
-                .filter(options -> options.words().stream().noneMatch(UNLIKE.asMatchPredicate()))
-                .flatMap(options -> {
-                    String keys = keys(server, options).toString();
-                    Check.Schedule schedule = schedule(options, usual);
-                    return made.computeIfAbsent(List.of(keys, schedule), _ -> CheckText.parse(keys, schedule));
-                });
-    }
-
-    private ObjectNode keys(ServerState server, ProxySection.Line options) {
-        ObjectNode keys = draft.check.deepCopy();
-        if (!server.checkedWhereItServes()) {
-            keys.put("port", server.checkPort());
-        }
-        if (has(options, "addr")) {
-            keys.put("address", options.after("addr"));
-        }
-        boolean likeTraffic = !has(options, "port") && !has(options, "addr") && !has(options, "no-check-ssl");
-        return keys.put("tls", has(options, "check-ssl") || (likeTraffic && has(options, "ssl")));
+                .flatMap(options ->
+                        schedule(options, usual).flatMap(schedule -> copy.get().of(server, options, schedule)));
     }
 
     /** A healthy server is asked no more often than the file says, and has as long to answer. */
-    private Check.Schedule schedule(ProxySection.Line options, Check.Schedule usual) {
-        Duration interval = duration(options.after("inter")).orElse(USUAL_INTERVAL);
-        return new Check.Schedule(
-                between(usual.interval(), interval, Duration.ofDays(1)),
-                between(usual.timeout(), timeout.orElse(interval), Duration.ofMinutes(1)));
+    private Optional<Check.Schedule> schedule(ServerOptions options, Check.Schedule usual) {
+        String inter = options.value("inter").orElse(DEFAULT_INTERVAL);
+        return duration(inter)
+                .flatMap(interval -> duration(timeout.orElse(inter))
+                        .map(limit -> new Check.Schedule(
+                                between(usual.interval(), interval, Duration.ofDays(1)),
+                                between(usual.timeout(), limit, Duration.ofMinutes(1)))));
     }
 
-    private static Duration between(Duration least, Duration wanted, Duration most) {
-        return Duration.ofMillis(Math.clamp(wanted.toMillis(), least.toMillis(), most.toMillis()));
+    private static Duration between(Duration min, Duration wanted, Duration max) {
+        return Duration.ofMillis(Math.clamp(wanted.toMillis(), min.toMillis(), max.toMillis()));
     }
 
     private static Optional<Duration> duration(String written) {
-        return DurationText.parse(written.matches("[0-9]+") ? written + "ms" : written);
-    }
-
-    private static final class Draft implements CheckDraft {
-        private final ObjectNode service = JsonNodeFactory.instance.objectNode();
-        private final ObjectNode check = service.putObject("check");
-        private boolean whole = true;
-
-        @Override
-        public ObjectNode mapping(String key) {
-            return service.withObjectProperty(key);
-        }
-
-        @Override
-        public void findPrimaryByRole() {
-            check.put("role", "primary");
-        }
-
-        @Override
-        public void note(String text) {
-            whole = false;
-        }
-
-        @Override
-        public void lacks(String what) {
-            whole = false;
-        }
-
-        @Override
-        public void close(String what) {
-            whole = false;
-        }
+        return DurationText.parse(written.matches("[0-9]+") ? written + "ms" : written)
+                .filter(Duration::isPositive);
     }
 }

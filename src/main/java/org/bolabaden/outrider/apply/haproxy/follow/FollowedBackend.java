@@ -23,6 +23,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.tls.CheckTls;
 
 /**
  * Makes the service for one backend of HAProxy. Pure.
@@ -117,8 +118,9 @@ record FollowedBackend(
                 new Weight(server.initialWeight()),
                 Optional.empty(),
                 UpstreamTls.DEFAULT,
-                check.orElseGet(() -> new Check.Tcp(schedule)),
-                file.map(written -> written.wire(server, host)).orElse(new WireProtocol(false, true, false, 0, host)),
+                check.orElseGet(() -> connection(server)),
+                file.map(written -> written.wire(server, host))
+                        .orElse(new WireProtocol(server.tls(), !server.tls(), false, 0, host)),
                 Optional.of(new FollowedServer(
                         server.ref().backend(),
                         server.ref().server(),
@@ -127,12 +129,29 @@ record FollowedBackend(
                         checking(server, check.isPresent()))));
     }
 
+    /** A TLS server logs an error for each connection without a handshake. */
+    private Check connection(ServerState server) {
+        return new Check.Tcp(
+                new Check.Common(schedule),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(CheckTls.ON).filter(_ -> hasTlsPort(server)));
+    }
+
+    private boolean hasTlsPort(ServerState server) {
+        return server.tls()
+                || file.filter(written -> written.showsTlsPort(server)).isPresent();
+    }
+
     private FollowedServer.Checking checking(ServerState server, boolean asks) {
         if (entry.check().isPresent() || entry.primary().isPresent()) {
             return FollowedServer.Checking.AS_WRITTEN;
         }
         // A lone server without a check may run only now and then, as certbot does.
         boolean alwaysThere = server.checkConfigured() || servers.size() > 1;
-        return asks || (isHttp() && alwaysThere) ? FollowedServer.Checking.REGULARLY : FollowedServer.Checking.IN_DOUBT;
+        // A TLS server may refuse a handshake that lacks HAProxy's SNI or client certificate.
+        return asks || (isHttp() && alwaysThere && !hasTlsPort(server))
+                ? FollowedServer.Checking.REGULARLY
+                : FollowedServer.Checking.IN_DOUBT;
     }
 }

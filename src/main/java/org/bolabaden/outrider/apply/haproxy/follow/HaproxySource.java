@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.apply.haproxy.follow;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,25 +17,28 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.Condition;
 
 /** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
 public final class HaproxySource implements CauseSource {
     private final Supplier<Configuration> written;
     private final boolean follows;
-    private final ConfigurationFiles files;
+    private final Optional<Path> config;
     private final Map<String, String> seen = new ConcurrentHashMap<>();
     private Optional<ActualState> actual = Optional.empty();
     private Map<String, FileCheck> checks = Map.of();
     private List<Object> madeOf = List.of();
     private volatile FollowedServices services;
+    private volatile boolean fileChanged;
 
     /** Asks a followed HAProxy once, so that the first configuration has its services. */
     public HaproxySource(Supplier<Configuration> written) {
         NodeSettings.Haproxy settings = written.get().settings().haproxy();
         this.written = written;
         this.follows = settings.followed();
-        this.files = new ConfigurationFiles(settings.config(), List.of());
+        this.config = settings.config();
         this.services = FollowedServices.none(written.get().registry());
         settings.socket().filter(_ -> follows).flatMap(HaproxySource::ask).ifPresent(this::take);
     }
@@ -79,7 +84,9 @@ public final class HaproxySource implements CauseSource {
                 .filter(last -> last.pid() == now.worker().pid()
                         && last.uptimeSeconds() <= now.worker().uptimeSeconds() + 1)
                 .isEmpty()) {
-            checks = FileCheck.byBackend(files.text(now.worker()));
+            ConfigurationFiles.Found found = new ConfigurationFiles(config, List.of()).read(now.worker());
+            fileChanged = found.changed();
+            checks = FileCheck.byBackend(found.text(), found.changed());
             madeOf = List.of();
         }
         actual = Optional.of(now);
@@ -92,6 +99,20 @@ public final class HaproxySource implements CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return services.causes(seen, now);
+        List<Cause> causes = new ArrayList<>(services.causes(seen, now));
+        if (fileChanged) {
+            causes.add(new Cause(
+                    CauseKind.HAPROXY_DIFFERS,
+                    "haproxy.cfg",
+                    Condition.WELL,
+                    "haproxy.cfg has changed since HAProxy loaded it",
+                    "Outrider copies no health check from it, and uses HAProxy's results.",
+                    "Reload HAProxy when the file is ready.",
+                    "",
+                    now,
+                    Cause.About.CONFIGURATION,
+                    List.of()));
+        }
+        return causes;
     }
 }

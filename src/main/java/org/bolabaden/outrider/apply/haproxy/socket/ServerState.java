@@ -24,6 +24,8 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param checkBits 2 a check is configured, 4 it is enabled, 8 paused
  * @param agentBits the same bits for its agent-check
  * @param checkPort which port the check asks; 0: the port that sessions go to
+ * @param checkAddress which address the check asks; empty: the address that sessions go to
+ * @param tls whether HAProxy connects with TLS
  */
 public record ServerState(
         ServerRef ref,
@@ -36,7 +38,9 @@ public record ServerState(
         Optional<String> fqdn,
         int checkBits,
         int agentBits,
-        int checkPort) {
+        int checkPort,
+        Optional<String> checkAddress,
+        boolean tls) {
     private static final String VERSION = "1";
     private static final int FORCED_MAINT = 1;
     private static final int INHERITED_MAINT = 2;
@@ -46,6 +50,35 @@ public record ServerState(
     private static final int UNRESOLVED = 32;
     private static final int STOPPING = 3;
     private static final int ANY_MAINT_OR_DRAIN = 1 | 2 | 8 | 16 | 32;
+
+    /** Creates the state of a server without TLS that is checked at its own address. */
+    public ServerState(
+            ServerRef ref,
+            Optional<InetAddress> address,
+            int port,
+            int operational,
+            int adminBits,
+            int weight,
+            int initialWeight,
+            Optional<String> fqdn,
+            int checkBits,
+            int agentBits,
+            int checkPort) {
+        this(
+                ref,
+                address,
+                port,
+                operational,
+                adminBits,
+                weight,
+                initialWeight,
+                fqdn,
+                checkBits,
+                agentBits,
+                checkPort,
+                Optional.empty(),
+                false);
+    }
 
     /**
      * Returns the administrative state that an operator or Outrider set. Bit 4 only records the file's {@code disabled}
@@ -176,9 +209,15 @@ public record ServerState(
                 (int) row.number("srv_admin_state"),
                 (int) row.number("srv_uweight"),
                 (int) row.number("srv_iweight"),
-                Optional.of(row.text("srv_fqdn")).filter(name -> !name.isEmpty() && !name.equals("-")),
+                text(row, "srv_fqdn"),
                 (int) row.number("srv_check_state"),
                 (int) row.number("srv_agent_state"),
-                (int) row.number("srv_check_port"));
+                (int) row.number("srv_check_port"),
+                text(row, "srv_check_addr"),
+                row.text("srv_use_ssl").equals("1"));
+    }
+
+    private static Optional<String> text(TableRow row, String column) {
+        return Optional.of(row.text(column)).filter(text -> !text.isEmpty() && !text.equals("-"));
     }
 }

@@ -135,13 +135,16 @@ public sealed interface Check {
          * @param host the {@code Host} header (and TLS server name); empty: the service's name, or the URL's host
          * @param headers additional headers, by name; never shown, as they may hold a credential
          * @param followRedirects whether a redirect within the backend is followed, five times at most
+         * @param literalVersion set for a copy of HAProxy's check: its version, such as {@code HTTP/1.0}; such a request gets no
+         *     {@code Host} or {@code Accept} header that is not written
          */
         public record Request(
                 String method,
                 String path,
                 Optional<String> host,
                 Map<String, String> headers,
-                boolean followRedirects) {
+                boolean followRedirects,
+                Optional<String> literalVersion) {
             private static final Pattern METHOD = Pattern.compile("[A-Z]{1,16}");
             private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]*");
 
@@ -150,6 +153,15 @@ public sealed interface Check {
              */
             public Request(String method, String path, Optional<String> host, Map<String, String> headers) {
                 this(method, path, host, headers, false);
+            }
+
+            public Request(
+                    String method,
+                    String path,
+                    Optional<String> host,
+                    Map<String, String> headers,
+                    boolean followRedirects) {
+                this(method, path, host, headers, followRedirects, Optional.empty());
             }
 
             public Request {
@@ -167,6 +179,11 @@ public sealed interface Check {
                 if (headers.values().stream().anyMatch(value -> !value.matches("[\\x20-\\x7e]*"))) {
                     throw new IllegalArgumentException("a header's value has characters that are not visible ASCII");
                 }
+            }
+
+            /** Returns this request as HAProxy sends it. */
+            public Request literal(String version) {
+                return new Request(method, path, host, headers, followRedirects, Optional.of(version));
             }
 
             @Override

@@ -9,13 +9,14 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.Hops;
 
 /**
- * A request over HTTP/1.1, without a body.
+ * A request over HTTP/1.x, without a body.
  *
  * @param scheme {@code http} or {@code https}
- * @param host the {@code Host} header
+ * @param host the {@code Host} header; empty to send none
  * @param headers all other headers, as they are sent
  */
-public record HttpRequest(String method, String path, String scheme, String host, Map<String, String> headers) {
+public record HttpRequest(
+        String method, String path, String version, String scheme, String host, Map<String, String> headers) {
     /** A redirect's path may be as long as the path that a user may configure. */
     private static final int LONGEST_PATH = 1024;
 
@@ -23,15 +24,24 @@ public record HttpRequest(String method, String path, String scheme, String host
             Check.Http.Request asked, String scheme, String host, String userAgent, boolean plainBodyWanted) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("User-Agent", userAgent);
-        headers.put("Accept", "*/*");
-        if (plainBodyWanted) {
+        boolean literal = asked.literalVersion().isPresent();
+        if (!literal) {
+            headers.put("Accept", "*/*");
+        }
+        if (plainBodyWanted && !literal) {
             headers.put("Accept-Encoding", "identity");
         }
         asked.headers().forEach((name, value) -> {
             headers.keySet().removeIf(name::equalsIgnoreCase);
             headers.put(name, value);
         });
-        return new HttpRequest(asked.method(), asked.path(), scheme, host, headers);
+        return new HttpRequest(
+                asked.method(),
+                asked.path(),
+                asked.literalVersion().orElse("HTTP/1.1"),
+                scheme,
+                literal && asked.host().isEmpty() ? "" : host,
+                headers);
     }
 
     /** Returns true if the request has the hop header, so that the node answers itself and forwards to no other. */
@@ -45,8 +55,9 @@ public record HttpRequest(String method, String path, String scheme, String host
                 .append(method)
                 .append(' ')
                 .append(path)
-                .append(" HTTP/1.1\r\nHost: ")
-                .append(host);
+                .append(' ')
+                .append(version)
+                .append(host.isEmpty() ? "" : "\r\nHost: " + host);
         headers.forEach(
                 (name, value) -> text.append("\r\n").append(name).append(": ").append(value));
         text.append("\r\nConnection: close\r\n\r\n");
@@ -95,7 +106,7 @@ public record HttpRequest(String method, String path, String scheme, String host
             return new Redirection.Nowhere();
         }
         boolean see = (status == 303 && !method.equals("HEAD")) || (status < 303 && method.equals("POST"));
-        return new Redirection.Here(new HttpRequest(see ? "GET" : method, target, scheme, host, headers));
+        return new Redirection.Here(new HttpRequest(see ? "GET" : method, target, version, scheme, host, headers));
     }
 
     // The origin is built from the authority, because URI finds no host in a name with an underscore, which services

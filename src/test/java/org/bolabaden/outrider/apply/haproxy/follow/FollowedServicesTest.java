@@ -96,7 +96,7 @@ class FollowedServicesTest {
         backend app
           option httpchk
           http-check send meth HEAD uri /up hdr Host master.example.org
-          default-server check inter 9s ssl verify none
+          default-server check inter 9s ssl verify none check-sni master.example.org
           server one 127.0.0.1:PORT send-proxy-v2
           server two 127.0.0.2:81 addr 127.0.0.3 port PORT inter 5000
         """)).backends();
@@ -148,7 +148,7 @@ class FollowedServicesTest {
         mode http; option httpchk; http-check expect ! rstatus ^5         | tcp   | REGULARLY | false
         option httpchk GET /leader; http-check expect rstatus ^2          | tcp   | IN_DOUBT  | true
         option httpchk; http-check send hdr Host master.example.org       | http  | REGULARLY | false
-        option tcp-check; tcp-check expect string role:master             | redis | REGULARLY | true
+        option tcp-check; tcp-check expect string role:master             | tcp   | IN_DOUBT  | true
         """)
     void aCheckIsCopiedOnlyIfItIsUnderstood(String lines, String type, FollowedServer.Checking checking, boolean byRole)
             throws Exception {
@@ -177,7 +177,7 @@ class FollowedServicesTest {
                                     Registry.EMPTY,
                                     NodeSettings.HealthChecks.DEFAULT.schedule(),
                                     haproxy.read(),
-                                    FileCheck.byBackend(servers))
+                                    FileCheck.byBackend(servers, false))
                             .registry()
                             .backends())
                     .hasSize(5_000);

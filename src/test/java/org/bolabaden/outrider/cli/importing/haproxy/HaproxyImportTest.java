@@ -95,6 +95,19 @@ class HaproxyImportTest {
     }
 
     @Test
+    void aBackendsOwnCheckInheritsNoStepOfTheDefaults() throws Exception {
+        assertThat(imported("""
+                defaults
+                    option httpchk GET /old
+                    http-check expect status 404
+                listen app
+                    bind :7000
+                    option httpchk GET /new
+                    server one 10.8.0.1:7001 check
+                """)).contains("path: /new").doesNotContain("404", CLOSED);
+    }
+
+    @Test
     void aCheckWithoutAMethodAsksByOptions() throws Exception {
         assertThat(site("option httpchk /ok", "http-check expect status 200,204"))
                 .contains("check: {path: /ok, method: OPTIONS, expect: {status: [\"200\", \"204\"]}}");

@@ -98,7 +98,7 @@ class RedirectTest {
 
     @Test
     void aServiceWithAnUnderscoreInItsNameIsFollowedToo() {
-        HttpRequest request = new HttpRequest("GET", "/a", "https", "my_app:3000", Map.of());
+        HttpRequest request = new HttpRequest("GET", "/a", "HTTP/1.1", "https", "my_app:3000", Map.of());
         assertThat(request.redirected(302, "/b")).isInstanceOf(HttpRequest.Redirection.Here.class);
         assertThat(request.redirected(302, "https://my_app/b")).isInstanceOf(HttpRequest.Redirection.Elsewhere.class);
     }
@@ -121,11 +121,11 @@ class RedirectTest {
 
     @Test
     void aPostBecomesAGetWhereOneIsTold() throws Exception {
-        HttpRequest post = new HttpRequest("POST", "/a", "http", "site.example", Map.of());
+        HttpRequest post = new HttpRequest("POST", "/a", "HTTP/1.1", "http", "site.example", Map.of());
         assertThat(method(post, 302)).isEqualTo("GET");
         assertThat(method(post, 303)).isEqualTo("GET");
         assertThat(method(post, 307)).isEqualTo("POST");
-        HttpRequest head = new HttpRequest("HEAD", "/a", "http", "site.example", Map.of());
+        HttpRequest head = new HttpRequest("HEAD", "/a", "HTTP/1.1", "http", "site.example", Map.of());
         assertThat(method(head, 303)).isEqualTo("HEAD");
     }
 
