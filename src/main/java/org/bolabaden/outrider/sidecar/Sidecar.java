@@ -50,9 +50,11 @@ class Sidecar {
         running.start();
         try {
             listener.open();
-        } catch (IOException refused) {
-            // Quarkus sends no shutdown event after a failed start, so the planner is stopped here.
+        } catch (IOException | RuntimeException refused) {
+            // Quarkus sends no shutdown event after a failed start, and takes its beans away from stages that still
+            // run.
             stages.planner().close();
+            running.stop();
             throw refused;
         }
         agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheck.start(vertx, listen, stages));

@@ -44,6 +44,10 @@ class BrokenHaproxySocketIT {
                 templates: [{input: "builtin:haproxy-tcp", output: %s}]
                 """.formatted(directory.resolve("haproxy.cfg")) + edge.settings());
         services("");
+        if (!Artefact.isNative()) {
+            // The tests' JVM has a quarter of the usual heap, which a flood fills before it is cut off.
+            sidecar.provoking("OutOfMemoryError");
+        }
         sidecar.start();
         edge.start();
         edge.awaitMaster();

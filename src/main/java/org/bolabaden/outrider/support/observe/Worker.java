@@ -141,7 +141,8 @@ public final class Worker implements AutoCloseable {
             heartbeat.ended(false);
             return pause;
         } catch (RuntimeException | Error bug) {
-            if (!faultTold) {
+            // Closing interrupts a turn, and takes away what it uses.
+            if (!faultTold && !closed) {
                 faultTold = true;
                 fault.accept(bug);
             }
