@@ -63,12 +63,12 @@ http:
   services:
     "shop.example.org":
       loadBalancer:
-        serversTransport: ":hosts"
+        serversTransport: ":haproxy"
         servers:
           - {url: "http://127.0.0.1:9444", weight: 1}
     "wiki.example.org":
       loadBalancer:
-        serversTransport: ":hosts"
+        serversTransport: ":haproxy"
         servers:
           - {url: "http://127.0.0.1:9444", weight: 1}
   middlewares:
@@ -130,3 +130,8 @@ http:
     ":hosts":
       maxIdleConnsPerHost: 200
       forwardingTimeouts: {dialTimeout: "500ms"}
+    # The first request of a connection to HAProxy always costs a handshake with the other node, so a crowd's connections are kept.
+    # A dead HAProxy refuses at once, and a short timeout would only fail the clients of a busy one.
+    ":haproxy":
+      maxIdleConnsPerHost: 2000
+      forwardingTimeouts: {dialTimeout: "10s"}

@@ -63,12 +63,12 @@ http:
   services:
     "notes.example.org":
       loadBalancer:
-        serversTransport: ":hosts"
+        serversTransport: ":haproxy"
         servers:
           - {url: "http://127.0.0.1:9444", weight: 1}
     "www.example.org":
       loadBalancer:
-        serversTransport: ":hosts"
+        serversTransport: ":haproxy"
         servers:
           - {url: "http://127.0.0.1:9444", weight: 1}
   middlewares:
@@ -127,3 +127,8 @@ http:
     ":hosts":
       maxIdleConnsPerHost: 200
       forwardingTimeouts: {dialTimeout: "500ms"}
+    # The first request of a connection to HAProxy always costs a handshake with the other node, so a crowd's connections are kept.
+    # A dead HAProxy refuses at once, and a short timeout would only fail the clients of a busy one.
+    ":haproxy":
+      maxIdleConnsPerHost: 2000
+      forwardingTimeouts: {dialTimeout: "10s"}

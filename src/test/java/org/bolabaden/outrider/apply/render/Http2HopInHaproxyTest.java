@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class Http2HopInHaproxyTest {
     private static final String KEY = "0123456789abcdef";
     private static final String NODE = "outrider:hop:node";
+    private static final String POOL = "outrider:hop:pool";
     private static final int PATIENCE_MILLIS = 60_000;
     private static final int OWNERS_PORT = FreePorts.next();
     private static final Map<String, String> GRPC = Map.of("TE", "trailers", "Content-Type", "application/grpc");
@@ -64,6 +65,7 @@ class Http2HopInHaproxyTest {
                         "listen owner",
                         List.of(
                                 "mode http",
+                                "option http-no-delay",
                                 "timeout client 5m",
                                 "timeout server 5m",
                                 "bind 127.0.0.1:" + OWNERS_PORT + " accept-proxy ssl crt " + both + " alpn h2",
@@ -98,7 +100,7 @@ class Http2HopInHaproxyTest {
             Socket other = connect();
             ask(reader, kind);
             send(reader, "/large", kind);
-            sendUntilNothingIsTaken(closedLater(downloads.accept()));
+            sendUntilNothingIsTaken(accept());
 
             assertThat(ask(other, kind).body()).isEqualTo("hello");
             assertThat(ask(other, kind).body()).isEqualTo("hello");
@@ -117,6 +119,71 @@ class Http2HopInHaproxyTest {
         assertThat(first.header("Transfer-Encoding")).isEqualTo("chunked");
         assertThat(ask(client, GRPC).header("link")).isNotEmpty().isEqualTo(first.header("link"));
         assertThat(ask(client, Map.of()).header("Content-Length")).isEqualTo("5");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aGrpcStreamAndAWebSocketFlowInBothDirections(HaproxyVersion version) throws Exception {
+        start(version);
+        String grpc = "Content-Type: application/grpc\r\nTransfer-Encoding: chunked";
+        String upgrade = "Connection: upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==";
+
+        assertDialogue("POST", grpc, 200);
+        assertDialogue("GET", upgrade, 101);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPoolRepeatsARequestAfterAGatewayError(HaproxyVersion version) throws Exception {
+        start(version);
+        Socket client = connect();
+
+        send(client, "/large", Map.of(HopNames.HEADER, HopNames.request(KEY, NODE, POOL)));
+        for (int status : List.of(502, 200)) {
+            Socket server = accept();
+            readUpTo(server, "\r\n\r\n");
+            HttpMessage.answer(status, Map.of("Connection", "close"), "" + status)
+                    .writeTo(server.getOutputStream());
+        }
+
+        assertThat(HttpMessage.readFrom(client.getInputStream(), false).body()).isEqualTo("200");
+    }
+
+    private void assertDialogue(String method, String headers, int status) throws IOException {
+        Socket client = connect();
+        write(
+                client,
+                "%s /large HTTP/1.1\r\nHost: shop.test\r\nX-Forwarded-For: 203.0.113.200\r\n%s: %s\r\n%s\r\n\r\n"
+                        .formatted(method, HopNames.HEADER, HopNames.request(KEY, NODE, NODE), headers));
+        Socket server = accept();
+        readUpTo(server, "\r\n\r\n");
+        write(server, "HTTP/1.1 %d OK\r\n%s\r\n\r\n".formatted(status, headers));
+        readUpTo(client, "\r\n\r\n");
+        for (int turn = 0; turn < 5; turn++) {
+            write(client, "4\r\nping\r\n");
+            readUpTo(server, "ping");
+            write(server, "4\r\npong\r\n");
+            readUpTo(client, "pong");
+        }
+    }
+
+    private Socket accept() throws IOException {
+        Socket socket = closedLater(downloads.accept());
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        return socket;
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(US_ASCII));
+    }
+
+    private static void readUpTo(Socket socket, String end) throws IOException {
+        StringBuilder read = new StringBuilder();
+        while (read.indexOf(end) < 0) {
+            int next = socket.getInputStream().read();
+            assertThat(next).as("the byte after %s", read).isNotNegative();
+            read.append((char) next);
+        }
     }
 
     private static void sendUntilNothingIsTaken(Socket download) {
@@ -141,7 +208,7 @@ class Http2HopInHaproxyTest {
     }
 
     private void start(HaproxyVersion version) throws Exception {
-        HopModel.Server server = new HopModel.Server("owner", "127.0.0.1:" + OWNERS_PORT, "", "", 1);
+        HopModel.Server server = new HopModel.Server("owner", "127.0.0.1:" + OWNERS_PORT, "owner", "owner", 1);
         HopModel hop = new HopModel(
                 "127.0.0.1:" + port,
                 KEY,
@@ -152,7 +219,7 @@ class Http2HopInHaproxyTest {
                 List.of("10.8.0.1"),
                 List.of(new HopModel.Backend(NODE, true, true, "roundrobin", "", PATIENCE_MILLIS, List.of(server))),
                 List.of(),
-                List.of(),
+                List.of(new HopModel.Backend(POOL, true, true, "roundrobin", "node", PATIENCE_MILLIS, List.of(server))),
                 List.of(),
                 List.of(),
                 TurnsModel.NONE,
@@ -176,7 +243,7 @@ class Http2HopInHaproxyTest {
     private static void send(Socket socket, String path, Map<String, String> more) throws IOException {
         Map<String, String> headers = new HashMap<>(more);
         headers.putAll(Map.of("Host", "shop.test", "X-Forwarded-For", "203.0.113.200"));
-        headers.put(HopNames.HEADER, HopNames.request(KEY, NODE, NODE));
+        headers.putIfAbsent(HopNames.HEADER, HopNames.request(KEY, NODE, NODE));
         new HttpMessage("GET " + path + " HTTP/1.1", headers, "").writeTo(socket.getOutputStream());
     }
 

@@ -1,13 +1,15 @@
 package org.bolabaden.outrider.endtoend.stories;
 
+import static io.grpc.MethodDescriptor.MethodType.BIDI_STREAMING;
+import static io.grpc.MethodDescriptor.MethodType.UNARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grpc.ClientCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -23,6 +25,7 @@ import org.bolabaden.outrider.endtoend.rig.Connection;
 import org.bolabaden.outrider.endtoend.rig.Curl;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.GrpcCall;
 import org.bolabaden.outrider.endtoend.rig.GrpcEcho;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
 import org.bolabaden.outrider.endtoend.rig.Reports;
@@ -33,6 +36,7 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,31 +79,41 @@ class ProxyHopTrafficIT {
         }
     }
 
-    @Test
-    void grpcStreamsBothWaysAndEndsWithItsTrailers() throws Exception {
-        for (FleetNode node : fleet.nodes()) {
-            assertThat(grpc.talk(node, "grpc.example.org", "one", "two"))
-                    .as(node.name())
-                    .containsExactly("echo of one", "echo of two", "OUT_OF_RANGE: no more, visitor " + STRANGER);
+    @Nested
+    class GrpcAtItsOwnNode extends GrpcBehaviour {
+        GrpcAtItsOwnNode() {
+            super(grpc, owner);
+        }
+    }
+
+    @Nested
+    class GrpcThroughAnotherNode extends GrpcBehaviour {
+        GrpcThroughAnotherNode() {
+            super(grpc, other);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aGrpcStreamThatOneSideDoesNotReadHoldsUpNoOtherCallAndNoLaterOne(boolean serverReads) throws Exception {
-        ClientCall<String, String> unread = grpc.flood(other, "grpc.example.org", serverReads);
+    @ValueSource(strings = {"echo first", "hold unread"})
+    void aGrpcStreamThatOneSideDoesNotReadHoldsUpNoOtherCallAndNoLaterOne(String first) throws Exception {
+        // That is more than the windows and sockets on the way hold.
+        String[] flood =
+                Collections.nCopies(32, "echo " + "x".repeat(1_000_000)).toArray(String[]::new);
+        GrpcCall unread = grpc.call(other, BIDI_STREAMING).send(first).send(flood);
         try {
             // Nothing tells when the buffers on the way are full.
             Thread.sleep(Duration.ofSeconds(2));
 
-            assertThat(grpc.talk(other, "grpc.example.org", "one")).startsWith("echo of one");
+            assertThat(grpc.call(other, UNARY).send("echo one").finish().next(2))
+                    .startsWith("one");
         } finally {
-            unread.cancel("the client gives up", null);
+            unread.cancel();
         }
 
         // The kept connections take turns, and the cancelled call's may be among them.
         for (int later = 0; later < 6; later++) {
-            assertThat(grpc.talk(other, "grpc.example.org", "two")).startsWith("echo of two");
+            assertThat(grpc.call(other, UNARY).send("echo two").finish().next(2))
+                    .startsWith("two");
         }
     }
 
