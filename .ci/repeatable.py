@@ -3,7 +3,8 @@
     python3 .ci/repeatable.py LOG
 
 A busy machine explains two things: a test's programs did not come up, or a deadline passed. It never explains a wrong answer. A class that is
-marked @GuardsOrWrites may be waiting for a login to shut, so its missed deadlines stand too.
+marked @GuardsOrWrites may be waiting for a login to shut, so its missed deadlines stand too. So does an internal error of Outrider's,
+and a wait that has seen nothing but wrong results for half a minute or more.
 """
 
 import re
@@ -24,6 +25,11 @@ TIMEOUT = re.compile(r"^(Caused by: )?[\w.]+TimeoutException\b", re.MULTILINE)
 # AssertJ's words for a Duration above its bound.
 TOO_LONG = re.compile(r"Expecting actual:\s+\d[\d.hm]*s\s+to be less than", re.IGNORECASE)
 NOT_STARTED = re.compile(r"\A[^\n]*(?:did|does) not start: |^(Caused by: )?java\.net\.BindException", re.MULTILINE)
+# Awaitility's words for a wait that has a result to show. A plain condition has none.
+WRONG_RESULT = re.compile(r"ConditionTimeoutException: .*(?:[Aa]ssertion condition| but was | for input of )")
+LONG_WAIT = re.compile(r" within (?:\d+ (?:minutes|hours)|(?:[3-9]\d|\d{3,}) seconds)")
+NO_RESPONSE = re.compile(r"^Caused by: java\.(?:net|io)\.", re.MULTILINE)
+INTERNAL_ERROR = "Outrider had an internal error"
 WHILE_STARTING = re.compile(r"^\s+at org\.bolabaden\.[\w.$]+\.(?:<init>|start)\(", re.MULTILINE)
 
 
@@ -42,11 +48,16 @@ class Failure:
         starting = not self.method or bool(WHILE_STARTING.search(self.trace))
         return bool(NOT_STARTED.search(self.trace)) or (starting and self.is_late())
 
+    def is_steadily_wrong(self) -> bool:
+        return bool(WRONG_RESULT.search(self.trace) and LONG_WAIT.search(self.trace) and not NO_RESPONSE.search(self.trace))
+
     def judges_guards_or_writes(self) -> bool:
         return "@GuardsOrWrites" in (TESTS / f"{self.test_class.replace('.', '/')}.java").read_text(encoding="utf-8")
 
     def may_run_again(self) -> bool:
-        return self.never_came_up() or (self.is_late() and not self.judges_guards_or_writes())
+        if INTERNAL_ERROR in self.trace:
+            return False
+        return self.never_came_up() or (self.is_late() and not self.is_steadily_wrong() and not self.judges_guards_or_writes())
 
 
 def repeatable_classes(log: str) -> list[str]:

@@ -9,6 +9,7 @@ OF_GUARDS = "org.bolabaden.outrider.endtoend.stories.HeaderHopGuardsIT"
 WRONG = "org.opentest4j.AssertionFailedError: \n\nexpected: 401\n but was: 200"
 LATE = "org.awaitility.core.ConditionTimeoutException: Condition was not fulfilled within 1 minutes."
 SLOW = "java.lang.AssertionError: \n\nExpecting actual:\n  2.31s\nto be less than:\n  2s"
+STILL_WRONG = "org.awaitility.core.ConditionTimeoutException: Assertion condition defined as a Lambda \nexpected: 200\n but was: 502 within {}."
 RED = ["yes", "verify: no test needed a second try"]
 
 
@@ -33,6 +34,24 @@ class SecondTry(unittest.TestCase):
     def test_a_missed_deadline_is_repeated_and_named(self) -> None:
         for trace in (LATE, SLOW):
             self.assertEqual(after_failing_once(log((f"{ORDINARY}.asks(String)[2]", trace))), ["no", "verify: second try: native: MetricsIT.asks"])
+
+    def test_a_long_wait_that_ends_on_a_wrong_result_stands(self) -> None:
+        for wait in ("30 seconds", "2 minutes"):
+            self.assertEqual(after_failing_once(log((f"{ORDINARY}.asks", STILL_WRONG.format(wait)))), RED)
+
+    def test_a_short_wait_or_one_without_a_response_is_repeated(self) -> None:
+        for trace in (STILL_WRONG.format("5 seconds"), STILL_WRONG.format("1 minutes") + "\nCaused by: java.net.SocketTimeoutException"):
+            self.assertEqual(after_failing_once(log((f"{ORDINARY}.asks", trace)))[0], "no")
+
+    def test_an_internal_error_behind_a_missed_deadline_stands(self) -> None:
+        trace = f"{LATE}\n\tSuppressed: java.lang.AssertionError: Outrider had an internal error: dns_fault"
+        self.assertEqual(after_failing_once(log((ORDINARY, trace))), RED)
+
+    def test_the_summary_has_the_message_of_each_failed_test(self) -> None:
+        failed = log((f"{ORDINARY}.asks", f"{WRONG}\n\tat Some.frame(Some.java:1)"), (OF_GUARDS, LATE))
+        summary = printed('tests() { printf %s "$1"; false; }; stage native tests "$1" >/dev/null; print_summary', failed)
+        self.assertIn("verify: failure: native: MetricsIT.asks: AssertionFailedError: expected: 401 but was: 200", summary)
+        self.assertIn(f"verify: failure: native: HeaderHopGuardsIT: {LATE.removeprefix('org.awaitility.core.')}", summary)
 
     def test_a_login_that_does_not_shut_in_time_stands(self) -> None:
         self.assertEqual(after_failing_once(log((f"{OF_GUARDS}.asks", LATE))), RED)

@@ -4,6 +4,7 @@
 summary=()
 second_tries=()
 skipped=()
+messages=()
 # "SECONDS STAGE CLASS" for each test class that has run.
 class_times=()
 failed=no
@@ -38,7 +39,24 @@ attempt() { # NAME COMMAND...
         skipped+=("$name: $test")
     done < <(sort -u "$(skipped_file "$name")")
     mapfile -t -O ${#class_times[@]} class_times < <(sed -nE "s/.*Time elapsed: ([0-9,]+)[.0-9]* s.* -- in ([a-z0-9]+\.)*/\1 $name /p" "$log" | tr -d ,)
+    mapfile -t -O ${#messages[@]} messages < <(failure_messages "$name")
     [ $outcome = passed ]
+}
+
+# Prints a line for each of the first twenty failed tests of a stage. A long message keeps its beginning and its end.
+failure_messages() { # NAME
+    awk -v stage="$1" '
+        test != "" && /^(\tat |\[[A-Z]+\] )/ {
+            gsub(/[ \t]+/, " ", text); sub(/^ ([a-z0-9]+\.)*/, "", text); sub(/ $/, "", text)
+            if (length(text) > 900) text = substr(text, 1, 600) " ... " substr(text, length(text) - 299)
+            if (++shown <= 20) print stage ": " test ": " text
+            test = ""
+        }
+        test != "" { text = text " " $0 }
+        /^\[ERROR\] .* -- Time elapsed.*<<< (FAILURE|ERROR)!$/ {
+            test = $0; text = ""
+            sub(/^\[ERROR\] ([a-z0-9]+\.)*/, "", test); sub(/ -- Time elapsed.*/, "", test)
+        }' "target/verify-$1.log"
 }
 
 keep_log() { # FILE
@@ -125,6 +143,7 @@ print_summary() {
     printf 'verify: %s\n' "${summary[@]}"
     print_skipped
     print_second_tries
+    if [ ${#messages[@]} -gt 0 ]; then printf 'verify: failure: %s\n' "${messages[@]}"; fi
     if [ $failed = no ]; then echo "verify: all stages passed in $SECONDS s"; else echo "verify: FAILED after $SECONDS s"; fi
     if [ $tests_run -gt 0 ]; then
         echo "verify: $((tests_run - tests_failed - tests_skipped)) passed, $tests_failed failed, $tests_skipped skipped"
