@@ -125,8 +125,8 @@ test_acceptance() {
 }
 
 # Builds what the stories of a long run start, and sets story_options.
-prepare_stories() { # PROCESSES
-    local artefact=native processes=$1
+prepare_stories() {
+    local artefact=native
     [ "$EUID" = 0 ] || refuse "network namespaces and mounts need root: run as root to test this"
     set_up all
     stage build build package $NO_ANALYSIS
@@ -138,15 +138,6 @@ prepare_stories() { # PROCESSES
         stage image build_image
         stop_if_failed
     fi
-    # With --write a single process runs all tests, so that their figures end up in one table.
-    if [ "$write" = true ]; then processes=1; fi
-    story_options=("-Doutrider.artefact=$artefact" "-Doutrider.test.processes=$processes" "-Doutrider.update-docs=$write")
-}
-
-# Runs unit tests that generate their cases, with more cases than they take by themselves.
-long_unit_run() { # STAGE OPTION...
-    set_up unit
-    stage build build test-compile $NO_ANALYSIS
-    stop_if_failed
-    stage "$1" unit_tests "${@:2}" "-Doutrider.update-docs=$write"
+    # The stories measure, so they run one at a time.
+    story_options=("-Doutrider.artefact=$artefact" -Doutrider.test.processes=1 "-Doutrider.update-docs=$write")
 }

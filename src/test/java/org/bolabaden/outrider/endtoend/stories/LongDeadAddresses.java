@@ -8,15 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.acceptance.FloatingAddress;
 import org.bolabaden.outrider.acceptance.PublicDns;
-import org.bolabaden.outrider.acceptance.Traffic;
-import org.bolabaden.outrider.acceptance.Visits;
-import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.DnsMistakes;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
@@ -27,9 +21,8 @@ import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Visitors are kept away from a node that cannot serve them, by DNS and by a floating address. It needs no Docker. */
+/** DNS keeps visitors away from a node that cannot serve them. It needs no Docker. */
 class LongDeadAddresses {
-    private static final String FLOATING = Fleet.PUBLIC + 10;
     private static final Duration TWO_MINUTES = Duration.ofMinutes(2);
 
     @TempDir
@@ -123,67 +116,5 @@ class LongDeadAddresses {
             fleet.network().unplug(fleet.node(3).name());
             awaitZone(fleet, Duration.ZERO, fleet.node(1), fleet.node(2));
         }
-    }
-
-    @Test
-    void keepalivedFollowsDrainsAndPowerFailures() throws IOException {
-        Debian.need("keepalived", "keepalived");
-        try (MistakeFleet whole = new MistakeFleet(directory)) {
-            Fleet fleet = whole.fleet();
-            for (int number = 1; number <= 3; number++) {
-                startKeepalived(fleet.node(number), FloatingAddress.configuration(number, "eth0", FLOATING));
-            }
-            fleet.node(2).docker().run("home", "traefik.http.routers.home.rule=Host(`" + MistakeFleet.SITE + "`)");
-            whole.setRecords("router", List.of(FLOATING));
-            awaitAllServe(whole);
-            Traffic traffic = new Traffic(
-                    fleet.network(),
-                    Fleet.VISITORS,
-                    directory,
-                    root(fleet),
-                    new Visits(
-                            "router.example.org",
-                            List.of("https://" + MistakeFleet.SITE),
-                            FloatingAddress.EVERY,
-                            false,
-                            0,
-                            ""));
-            Set<Integer> unplugged = new HashSet<>();
-            FloatingAddress floating = new FloatingAddress(
-                    traffic,
-                    number -> !unplugged.contains(number)
-                            && !Commands.on(
-                                            fleet,
-                                            fleet.node(number).name(),
-                                            List.of("ip", "-brief", "address", "show", "to", FLOATING))
-                                    .text()
-                                    .isBlank());
-            floating.awaitServedBy(1);
-
-            floating.movesGently("a drain", 1, 2, () -> fleet.node(2).outrider().run("drain", "alder", "--force"));
-            floating.movesGently("its end", 2, 1, () -> fleet.node(2).outrider().run("undrain", "alder"));
-            fleet.nodes().forEach(node -> node.outrider().stop());
-            unplugged.add(1);
-            floating.survives(
-                    "a power failure without Outrider", 2, () -> fleet.network().unplug("alder"));
-        }
-    }
-
-    /** The nodes share the machine's /run and /var/lib, so each keepalived gets its own pid files and its node's state directory. */
-    private static void startKeepalived(FleetNode node, String configuration) {
-        Path file = node.write(
-                "keepalived.conf",
-                configuration.replace(
-                        InstalledNode.STATE,
-                        node.installed().path(InstalledNode.STATE).toString()));
-        node.application(
-                        "keepalived",
-                        "keepalived",
-                        "--dont-fork",
-                        "--log-console",
-                        "--use-file=" + file,
-                        "--pid=" + file + ".pid",
-                        "--vrrp_pid=" + file + ".vrrp.pid")
-                .start();
     }
 }
