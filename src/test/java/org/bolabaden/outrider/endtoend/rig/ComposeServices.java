@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.endtoend.rig;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Pki;
 
 /** The bundle's compose.yaml as the real Compose reads it. Compose runs once for all tests. */
@@ -17,9 +17,21 @@ final class ComposeServices {
         return YamlFile.parse(config().replace("@NODE@", node).replace("@NODE_ADDRESS@", address));
     }
 
-    /** The line of a service's image, such as 3.7 for traefik:v3.7.20. */
-    static String line(ObjectNode service) {
-        return service.path("image").asText().replaceFirst(".*:v?(\\d+\\.\\d+).*", "$1");
+    /** The line that compose.yaml pins of that image, such as 3.7 for traefik:v3.7.20. */
+    static String line(String image) {
+        return Pattern.compile("image: \\S+/" + image + ":v?(\\d+\\.\\d+)")
+                .matcher(new YamlFile(Path.of("helm-free-deploy/compose.yaml")).text())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    /** The HAProxy of the pinned line. */
+    static Path haproxy() {
+        Path pinned = cached("haproxy/" + line("haproxy") + "/haproxy");
+        Requirement.require(Files.isExecutable(pinned), pinned + " is absent: run .ci/haproxy-versions");
+        return pinned;
     }
 
     /** A file or directory that the scripts in {@code .ci} fetch. */

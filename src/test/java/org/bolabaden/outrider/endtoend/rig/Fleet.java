@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.X509TrustManager;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -159,6 +160,15 @@ public final class Fleet implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** Gives all nodes HAProxy 2.6 and Traefik 3.6 in place of the lines that the installer pins. */
+    public Fleet withOlderProxies() {
+        for (FleetNode node : nodes) {
+            node.haproxy().program(HaproxyVersion.V2_6.program());
+            node.traefik().line("3.6");
+        }
+        return this;
     }
 
     /** Sets all nodes up for the hop by the PROXY protocol: a HAProxy, and both entry points trust the nodes. */

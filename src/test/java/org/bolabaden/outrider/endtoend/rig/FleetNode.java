@@ -104,7 +104,6 @@ public final class FleetNode {
                 });
         installed = Optional.of(installer.install(this, all, fleet.pki().authority()));
         network.ip(name, "addr add " + ContainerScript.HOST_GATEWAY + "/32 dev lo");
-        traefik.line(installed().traefikLine());
         if (!installer.orders()) {
             Departures.orderNothing(installed().watcher());
         }

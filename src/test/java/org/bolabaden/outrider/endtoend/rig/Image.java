@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.endtoend.rig;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,15 @@ import java.util.Map;
 public record Image(List<Path> files, List<Path> onPath, List<String> entrypoint, Map<String, String> environment) {
     /** For programs that Debian has installed. */
     static final Image DEBIAN = new Image(List.of(), List.of(), List.of(), Map.of());
+
+    /** The pinned line of Redis, or Debian's where {@code .ci/redis} could not fetch it. */
+    static Image redis() {
+        Path home = ComposeServices.cached("redis/" + ComposeServices.line("redis"));
+        List<Path> programs = List.of(home.resolve("bin/redis-server"), home.resolve("bin/redis-sentinel"));
+        return programs.stream().allMatch(Files::isExecutable)
+                ? new Image(List.of(home), programs, List.of(), Map.of())
+                : DEBIAN;
+    }
 
     static Image traefik(Path program) {
         return new Image(List.of(program), List.of(program), List.of("traefik"), Map.of());

@@ -42,8 +42,8 @@ public final class InstalledNode {
         docker = new StandInDocker(node, path("/var/run/docker.sock"));
         others = Map.of(
                 "docker-filter", new Service("docker-filter", Image.haproxy(haproxy())),
-                "redis", new Service("redis", Image.DEBIAN),
-                "sentinel", new Service("sentinel", Image.DEBIAN));
+                "redis", new Service("redis", Image.redis()),
+                "sentinel", new Service("sentinel", Image.redis()));
     }
 
     /** Where the test finds a path of this host, such as {@code /etc/bolabaden/node.env}. */
@@ -128,15 +128,9 @@ public final class InstalledNode {
         }
     }
 
-    /** The line of Traefik that compose.yaml names. */
-    String traefikLine() {
-        return ComposeServices.line(service("traefik"));
-    }
-
-    /** The HAProxy of the line that compose.yaml names, or Debian's where {@code .ci/haproxy-versions} found none. */
+    /** The HAProxy of the line that compose.yaml names. */
     public Path haproxy() {
-        Path pinned = ComposeServices.cached("haproxy/" + ComposeServices.line(service("haproxy")) + "/haproxy");
-        return Files.isExecutable(pinned) ? pinned : Path.of("/usr/sbin/haproxy");
+        return ComposeServices.haproxy();
     }
 
     /** In bytes, or 0 for none. */

@@ -27,7 +27,7 @@ public final class NodeHaproxy extends Daemon {
         super(node, "haproxy");
     }
 
-    /** Another program than the installed one. */
+    /** Another program than the installer's line. */
     public NodeHaproxy program(Path other) {
         program = Optional.of(other);
         return this;
@@ -51,9 +51,9 @@ public final class NodeHaproxy extends Daemon {
                 : node().directory().resolve(otherwise);
     }
 
-    /** An installed node's HAProxy, which is also the one in Outrider's image. */
-    Path installedProgram() {
-        return program.orElseGet(node().installed()::haproxy);
+    /** The node's HAProxy, which is also the one by which Outrider checks its files. */
+    Path program() {
+        return program.orElseGet(ComposeServices::haproxy);
     }
 
     @Override
@@ -68,11 +68,11 @@ public final class NodeHaproxy extends Daemon {
                 })
                 .until(() -> Files.exists(rendered()));
         if (node().isInstalled()) {
-            return node().installed().command("haproxy", Image.haproxy(installedProgram()));
+            return node().installed().command("haproxy", Image.haproxy(program()));
         }
         String own = node().write("own.cfg", OWN).toString();
         return List.of(
-                program.map(Path::toString).orElse("haproxy"),
+                program().toString(),
                 "-W",
                 "-S",
                 masterSocket().toString(),

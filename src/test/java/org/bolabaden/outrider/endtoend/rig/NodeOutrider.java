@@ -147,12 +147,16 @@ public final class NodeOutrider extends Daemon {
         if (node().isInstalled()) {
             return node().installed().commandBeside("outrider", image(), command);
         }
+        if (drivesHaproxy) {
+            command.addAll(
+                    0, List.of("env", "PATH=" + node().haproxy().program().getParent() + ":" + System.getenv("PATH")));
+        }
         command.addAll(List.of("--config", node().directory().resolve("etc").toString()));
         return command;
     }
 
     private Image image() {
-        return Image.outrider(program, node().haproxy().installedProgram());
+        return Image.outrider(program, node().haproxy().program());
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A node's Traefik. Settings take effect at the next start. By default it is 3.6, set up as docs/reference/templates.md says. */
+/** A node's Traefik. Settings take effect at the next start. By default it has the installer's line, and is set up as docs/reference/templates.md says. */
 public final class NodeTraefik extends Daemon {
     /** Keys of an entry point: it believes the nodes' forwarded headers. */
     public static final String TRUSTS_HEADERS = "forwardedHeaders: {trustedIPs: [" + Fleet.NODE_ADDRESSES + "]}";
@@ -12,7 +12,7 @@ public final class NodeTraefik extends Daemon {
     /** Keys of an entry point: it takes the PROXY protocol from the nodes. */
     public static final String TRUSTS_PROXY = "proxyProtocol: {trustedIPs: [" + Fleet.NODE_ADDRESSES + "]}";
 
-    private String line = "3.6";
+    private String line = ComposeServices.line("traefik");
     private List<String> entryPoints =
             List.of("web: {address: ':80'}", "websecure: {address: ':443', " + TRUSTS_HEADERS + "}");
     private String settings = "api: {}";

@@ -58,7 +58,7 @@ class FleetRecorder {
     @Test
     void record() throws IOException {
         assertThat(RecordedFleet.ROOT).as("mount a tmpfs there first").isEmptyDirectory();
-        try (Fleet running = new Fleet(RecordedFleet.ROOT, 4);
+        try (Fleet running = new Fleet(RecordedFleet.ROOT, 4).withOlderProxies();
                 StandInDocker docker = new StandInDocker(RecordedFleet.ROOT)) {
             fleet = running;
             FleetNode alder = fleet.node(1);

@@ -38,7 +38,6 @@ class HeaderHopGuardsIT {
         fleet = new Fleet(directory, 2);
         owner = fleet.node(1);
         other = fleet.node(2);
-        fleet.nodes().forEach(node -> node.traefik().line("3.7"));
         GuardedSites.publish(owner);
         owner.label("logins", """
                 http:

@@ -48,7 +48,6 @@ class LikeOneHostIT {
         others = fleet.nodes().subList(1, 3);
         fleet.nodes()
                 .forEach(node -> node.traefik()
-                        .line("3.7")
                         .entryPoints(
                                 "web: {address: ':80', " + KEYS + "}", "websecure: {address: ':443', " + KEYS + "}"));
         GuardedSites.publish(owner);

@@ -37,7 +37,6 @@ class MissingLinkIT {
         alder = fleet.node(1);
         birch = fleet.node(2);
         cedar = fleet.node(3);
-        fleet.nodes().forEach(node -> node.traefik().line("3.7"));
         Sites.publish(cedar, "shop");
         GuardedSites.publish(cedar);
     }

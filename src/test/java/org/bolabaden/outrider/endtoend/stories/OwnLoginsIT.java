@@ -42,7 +42,6 @@ class OwnLoginsIT {
     static void start() throws IOException {
         fleet = new Fleet(directory, 1);
         node = fleet.node(1);
-        node.traefik().line("3.7");
         node.outrider().unset("discovery").set("traefik", "{http_entrypoint: web, https_entrypoint: websecure}");
         fleet.services(Stream.concat(HOSTS.stream(), Stream.of("open.example.org"))
                 .map(host -> "  %s: {backends: ['alder:%d']}\n".formatted(host, EchoApplication.PORT))

@@ -50,7 +50,7 @@ class PassThroughIT {
         birch = fleet.node(2);
         cedar = fleet.node(3);
         alder.traefik().line("3.0").entryPoints(entryPoints("db: {address: ':5432'" + TRUSTS));
-        birch.traefik().entryPoints(entryPoints("postgres: {address: ':5432'" + TRUSTS));
+        birch.traefik().line("3.6").entryPoints(entryPoints("postgres: {address: ':5432'" + TRUSTS));
         cedar.traefik().line("3.7").entryPoints(entryPoints("dns: {address: ':53/udp'}"));
         fleet.nodes().forEach(node -> node.label("visitors", PassedSites.tlsOptions(fleet)));
         fleet.nodes().forEach(PassThroughIT::publishKinds);

@@ -48,7 +48,6 @@ class ProxyHopFailuresIT {
         fleet = new Fleet(directory, 2).withProxyHop();
         owner = fleet.node(1);
         other = fleet.node(2);
-        fleet.nodes().forEach(node -> node.traefik().line("3.7"));
         GuardedSites.publish(owner);
         Sites.publish(owner, "shop");
     }

@@ -41,7 +41,6 @@ class TlsOptionsIT {
         fleet.certify("*.example.org", alder.name(), "*.alder.example.org");
         for (FleetNode node : fleet.nodes()) {
             node.traefik()
-                    .line("3.7")
                     .entryPoints(
                             "web: {address: ':80'}",
                             "websecure: {address: ':443', asDefault: true, http: {tls: {}}, " + NodeTraefik.TRUSTS_PROXY

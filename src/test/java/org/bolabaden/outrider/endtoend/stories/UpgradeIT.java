@@ -38,7 +38,7 @@ class UpgradeIT {
 
     private void twoNodesOf(String release) throws IOException {
         List<String> released = ReleasedProgram.command(release);
-        fleet = new Fleet(directory, 2);
+        fleet = new Fleet(directory, 2).withOlderProxies();
         alder = fleet.node(1);
         birch = fleet.node(2);
         fleet.nodes().forEach(node -> node.outrider().program(released));
