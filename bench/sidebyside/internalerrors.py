@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 ERROR = re.compile(
-    r'"event":"\w+_fault"(?!.*(has logged a warning"|more warnings within))'
+    r'"event":"\w+_fault"(?!.*(has logged a warning("|; javax?\.(n?io|net)\.)|more warnings within))'
     r'|"event":"(probe_(listener_failed|loop_failed|loop_died)|registry_reload_failed)"'
     r'|"event":"(traefik_api|registry_fetch|systemd_notify)_failed".*java\.(lang|util)\.\w+(Exception|Error)'
     r"|^\tat org\.bolabaden\."

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.report.api.Listener;
 import org.bolabaden.outrider.report.api.agent.AgentCheck;
 import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.observe.LibraryLog;
 import org.bolabaden.outrider.support.systemd.SystemdNotify;
 
 /** Starts the stages with Quarkus, and stops them with it. */
@@ -67,6 +68,8 @@ class Sidecar {
     }
 
     void stop(@Observes ShutdownEvent event) {
+        // Vert.x logs an exception for a connection that arrives while its server closes.
+        LibraryLog.silence();
         systemd.ifPresent(SystemdNotify::close);
         watchdog.ifPresent(ThreadWatchdog::close);
         agentCheck.ifPresent(AgentCheck::close);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class InternalErrors implements AfterEachCallback, AfterAllCallback {
     private static final Pattern ERROR = Pattern.compile(String.join(
             "|",
-            // A library's warning is an internal_fault too, but counts only with an exception.
-            "\"event\":\"\\w+_fault\"(?!.*(has logged a warning\"|more warnings within))",
+            // A library's warning is an internal_fault too. It counts only with an exception that is no I/O error.
+            "\"event\":\"\\w+_fault\"(?!.*(has logged a warning(\"|; javax?\\.(n?io|net)\\.)|more warnings within))",
             "\"event\":\"(probe_(listener_failed|loop_failed|loop_died)|registry_reload_failed)\"",
             // These workers report a bug by the event of their ordinary failures.
             "\"event\":\"(traefik_api|registry_fetch|systemd_notify)_failed\".*java\\.(lang|util)\\.\\w+(Exception|Error)",

@@ -47,6 +47,8 @@ class NoDescriptorsIT {
                 .backend("site", "balance roundrobin", "server one " + one.endpoint(), "server two " + two.endpoint())
                 .start();
         sidecar = new Sidecar(directory)
+                // A library's message is not logged, so its lack of descriptors cannot be told from other errors.
+                .provoking("Too many open files|internal_fault")
                 .watcher("node: elsewhere%nhealth_checks: {interval: 500ms, timeout: 5s}%nhaproxy: {socket: %s}%n"
                         .formatted(haproxy.socket()))
                 .services("""

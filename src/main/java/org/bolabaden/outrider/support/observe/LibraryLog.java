@@ -60,7 +60,7 @@ public final class LibraryLog extends Handler {
         System.setErr(new PrintStream(log.new Printed(), true, StandardCharsets.UTF_8));
     }
 
-    /** Turns logging off, for short-lived commands, which print their own errors. */
+    /** Turns logging off, for short-lived commands, which print their own errors, and for a sidecar that stops. */
     public static void silence() {
         Logger.getLogger("").setLevel(Level.OFF);
     }
