@@ -126,7 +126,8 @@ class Http2HopInHaproxyTest {
     void aGrpcStreamAndAWebSocketFlowInBothDirections(HaproxyVersion version) throws Exception {
         start(version);
         String grpc = "Content-Type: application/grpc\r\nTransfer-Encoding: chunked";
-        String upgrade = "Connection: upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==";
+        String upgrade = "Connection: upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ=="
+                + "\r\nSec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=";
 
         assertDialogue("POST", grpc, 200);
         assertDialogue("GET", upgrade, 101);

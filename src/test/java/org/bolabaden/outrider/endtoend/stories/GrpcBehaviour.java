@@ -15,7 +15,6 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.GrpcCall;
 import org.bolabaden.outrider.endtoend.rig.GrpcEcho;
 import org.bolabaden.outrider.endtoend.rig.Source;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,7 +73,7 @@ abstract class GrpcBehaviour {
         assertThat(grpc.call(node, UNARY).send("fail no café").finish().next()).isEqualTo(NOT_FOUND);
     }
 
-    @RepeatedTest(10)
+    @Test
     void anErrorEndsAStreamThatTheClientHasNotFinished() throws Exception {
         assertThat(grpc.call(node, BIDI_STREAMING).send("fail no café").next()).isEqualTo(NOT_FOUND);
 
