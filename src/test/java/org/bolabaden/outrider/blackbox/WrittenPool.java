@@ -74,10 +74,13 @@ final class WrittenPool implements AutoCloseable {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + haproxy.port("edge") + path))
                 .timeout(Duration.ofMinutes(1))
                 .build();
-        return client.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .thenApply(answer -> answer.statusCode() == 200 ? answer.body() : "failed with " + answer.statusCode())
-                .exceptionally(failure -> "failed with " + failure)
-                .join();
+        // sendAsync would complete in the common pool, whose only thread may be reading a command's output.
+        try {
+            HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+            return answer.statusCode() == 200 ? answer.body() : "failed with " + answer.statusCode();
+        } catch (IOException | InterruptedException failure) {
+            return "failed with " + failure;
+        }
     }
 
     @Override
