@@ -73,11 +73,6 @@ public final class ConfigurationFiles {
                 .orElse(Found.NOTHING);
     }
 
-    /** Returns the text of the worker's files; empty if they cannot be read. */
-    public String text(WorkerInfo asked) {
-        return read(asked).text();
-    }
-
     /** Finds what the user has written of the worker's configuration. */
     public UserFiles ofUser(WorkerInfo asked) {
         Optional<List<Found>> others = Stream.of(
