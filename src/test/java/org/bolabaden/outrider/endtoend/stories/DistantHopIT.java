@@ -16,7 +16,7 @@ import org.bolabaden.outrider.endtoend.rig.SlowLink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The PROXY hop over a long link, with the system's HAProxy, whose HTTP/2 has a small window unless it is told otherwise. */
+/** The PROXY hop over a long link, with HAProxy 2.6, whose HTTP/2 has a small window unless it is told otherwise. */
 class DistantHopIT {
     private static final int WINDOW = 64 * 1024;
     private static final int WINDOWS = 128;
@@ -24,7 +24,7 @@ class DistantHopIT {
 
     @Test
     void aDownloadByH2cDoesNotWaitForARoundTripAfterEachWindow(@TempDir Path directory) throws IOException {
-        try (Fleet fleet = new Fleet(directory, 2).withProxyHop()) {
+        try (Fleet fleet = new Fleet(directory, 2).withOlderProxies().withProxyHop()) {
             FleetNode owner = fleet.node(1);
             FleetNode other = fleet.node(2);
             serveByH2c(fleet, owner, Files.write(directory.resolve("large"), new byte[WINDOWS * WINDOW]));
