@@ -18,7 +18,7 @@ record Finding(Kind kind, Exchange exchange) {
         EASIER,
         /** The node has the request's router itself, and answers otherwise than a Traefik without Outrider. */
         HARM,
-        /** Any other difference that has no {@link Excuse}. */
+        /** Any other difference that no {@link Excuse} allows. */
         DIFFERENT
     }
 
@@ -46,7 +46,7 @@ record Finding(Kind kind, Exchange exchange) {
         boolean strippedEarly = exchange.probe().asksToStripForwardedHeaders() && !installation.isAtLeast("3.2");
         return strippedEarly
                         || isRefusedByTheEntryPoint(installation, exchange)
-                        || Excuse.of(installation, exchange).isPresent()
+                        || Excuse.anyAllows(installation, exchange)
                 ? Optional.empty()
                 : Optional.of(Kind.DIFFERENT);
     }

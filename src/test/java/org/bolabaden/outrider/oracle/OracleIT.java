@@ -32,5 +32,11 @@ class OracleIT {
         assertThat(oracle.tally().percentSharedByProxy())
                 .as("%s", oracle.tally())
                 .isGreaterThan(SMALL ? 25 : 50);
+        if (!SMALL) {
+            // The hop by headers may refuse any one route, but not all.
+            assertThat(oracle.tally().sharedByHeaders())
+                    .as("%s", oracle.tally())
+                    .isGreaterThan(10);
+        }
     }
 }

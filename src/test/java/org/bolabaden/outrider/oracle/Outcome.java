@@ -52,6 +52,13 @@ record Outcome(int status, Map<String, String> details) {
         return status / 100 == 2;
     }
 
+    /** The same without what the application was told about the client. */
+    Outcome withoutClient() {
+        Map<String, String> rest = new TreeMap<>(details);
+        CLIENT.forEach(rest::remove);
+        return new Outcome(status, rest);
+    }
+
     String container() {
         return details.getOrDefault("container", "");
     }

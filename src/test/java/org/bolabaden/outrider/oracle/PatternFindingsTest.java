@@ -67,6 +67,17 @@ class PatternFindingsTest {
                 .isEqualTo(kind);
     }
 
+    @ParameterizedTest
+    @CsvSource({"404,", "502, DIFFERENT", "503, DIFFERENT", "r31, DIFFERENT", "r99, DIFFERENT"})
+    void anExcuseAllowsNeitherAGatewayErrorNorAWrongContainer(String third, Finding.Kind kind) {
+        Outcome[] answers = {outcome("r11"), outcome("404"), outcome(third)};
+
+        assertThat(judge(Hop.HEADERS, setUp(true, ""), 3, outcome("r11"), answers))
+                .isEqualTo(kind);
+        assertThat(judge(Hop.PROXY, setUp(false, ""), 3, outcome("r11"), answers))
+                .isEqualTo(kind);
+    }
+
     /** Judges that node for a request that the one Traefik gives to the pattern. */
     private static Finding.Kind judge(Hop hop, SetUp setUp, int node, Outcome expected, Outcome... answers) {
         Probe probe = new Probe(Source.STRANGER, Visit.of("https://" + HOST + "/"));

@@ -12,6 +12,18 @@ enum PlantedFault {
     FORGED_HEADER_BELIEVED(Hop.PROXY, "word\\(-1,", "word(1,", PlantedFault::isEasier),
     /** The routers for other nodes' containers stand above all labels. */
     WRONG_PRIORITY(Hop.PROXY, "priority: (?=\\d)", "priority: 90", PlantedFault::missesTheContainer),
+    /** The router for a wildcard host also takes the names that are local only. */
+    WILDCARD_WITHOUT_EXCEPTIONS(
+            Hop.PROXY, " && !\\(HostRegexp\\(`\\^\\(\\?:[^`]*`\\)\\)", "", PlantedFault::opensALocalName),
+    /** Requests go to a port at which the owner does not listen. */
+    WRONG_PORT(
+            Hop.HEADERS,
+            "(url: \"https://[\\d.]+)(:443)?",
+            "$1:444",
+            finding ->
+                    finding.kind() == Finding.Kind.DIFFERENT && finding.seen().status() == 502),
+    /** The routers for other nodes' containers lead to the container with the error pages. */
+    WRONG_CONTAINER(Hop.HEADERS, "service: \"s\\d.*", "service: errors", PlantedFault::servesAnotherContainer),
     /** The first node does not repeat the owner's list of addresses. */
     DROPPED_LIST(Hop.HEADERS, "sourceRange: \\[.*]", "sourceRange: [0.0.0.0/0]", PlantedFault::isEasier),
     /** The routers that refuse what cannot be passed on take no request. */
@@ -47,6 +59,16 @@ enum PlantedFault {
 
     private static boolean isEasier(Finding finding) {
         return finding.kind() == Finding.Kind.EASIER;
+    }
+
+    private static boolean opensALocalName(Finding finding) {
+        return isEasier(finding) && finding.exchange().patterns().isLocalOnly();
+    }
+
+    private static boolean servesAnotherContainer(Finding finding) {
+        return finding.kind() == Finding.Kind.DIFFERENT
+                && finding.seen().isServed()
+                && finding.seen().container().equals("errors");
     }
 
     private static boolean showsANodeAsClient(Finding finding) {

@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +30,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class PlantedFaultsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int AT_A_TIME = 4;
 
     @ParameterizedTest
     @ValueSource(strings = {"1010/3.6/PROXY/60", "1010/3.6/HEADERS/60"})
     void theOracleFindsEachFault(String named, @TempDir Path directory) throws IOException {
         Round round = Round.parseAll(named).getFirst();
-        List<SetUp> setUps = round.httpBatches().getLast();
+        List<SetUp> setUps = Stream.concat(wildcardHosts(round), round.httpBatches().getLast().stream())
+                .toList();
         try (ComparedFleet compared = new ComparedFleet(directory, round.installation())) {
             assertThat(compared.deploy(setUps)).isEmpty();
             assertThat(new Comparison(compared).findings(setUps))
@@ -46,26 +50,47 @@ class PlantedFaultsIT {
                 Map<Path, String> rendered = renderedFiles(compared.fleet());
                 write(compared.fleet(), rendered, fault::plantIn);
                 List<Finding> found =
-                        awaitFindings(comparison, setUps, all -> all.stream().anyMatch(fault::isShownBy));
-                assertThat(found).as("findings for %s", fault).anyMatch(fault::isShownBy);
+                        awaitFindings(() -> firstThatShow(fault, comparison, setUps), all -> !all.isEmpty());
+                assertThat(found).as("findings for %s", fault).isNotEmpty();
 
                 write(compared.fleet(), rendered, text -> text);
-                assertThat(awaitFindings(comparison, Comparison.onlyWith(found), List::isEmpty))
+                assertThat(awaitFindings(() -> comparison.findings(Comparison.onlyWith(found)), List::isEmpty))
                         .as("after %s", fault)
                         .isEmpty();
             }
         }
     }
 
-    private static List<Finding> awaitFindings(
-            Comparison comparison, List<SetUp> setUps, Predicate<List<Finding>> expected) {
+    /** A few generated wildcard hosts that have a local-only name below them. Their ids are beyond the round's. */
+    private static Stream<SetUp> wildcardHosts(Round round) {
+        return new Round(round.seed(), round.line(), round.hop(), 10 * round.setUps(), false)
+                .batches().getLast().stream()
+                        .filter(setUp -> Patterns.listed(setUp, Patterns.ENTRIES)
+                                .findAny()
+                                .isPresent())
+                        .filter(setUp -> Patterns.listed(setUp, Patterns.EXCLUDED)
+                                .findAny()
+                                .isPresent())
+                        .limit(round.hop() == Hop.PROXY ? 4 : 0);
+    }
+
+    /** Compares a few set-ups at a time, and returns the findings of the first that show the fault. */
+    private static List<Finding> firstThatShow(PlantedFault fault, Comparison comparison, List<SetUp> setUps) {
+        for (int from = 0; from < setUps.size(); from += AT_A_TIME) {
+            List<Finding> found = comparison.findings(setUps.subList(from, Math.min(from + AT_A_TIME, setUps.size())));
+            if (found.stream().anyMatch(fault::isShownBy)) {
+                return found;
+            }
+        }
+        return List.of();
+    }
+
+    private static List<Finding> awaitFindings(Callable<List<Finding>> findings, Predicate<List<Finding>> expected) {
         Instant deadline = Instant.now().plus(PATIENCE);
         return await().forever()
                 .pollDelay(Duration.ofSeconds(1))
                 .pollInSameThread()
-                .until(
-                        () -> comparison.findings(setUps),
-                        found -> expected.test(found) || Instant.now().isAfter(deadline));
+                .until(findings, found -> expected.test(found) || Instant.now().isAfter(deadline));
     }
 
     private static Map<Path, String> renderedFiles(Fleet fleet) throws IOException {

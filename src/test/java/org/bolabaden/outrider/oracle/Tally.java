@@ -88,6 +88,14 @@ final class Tally {
         return 100.0 * byProxy.getOrDefault(SHARED, 0) / Math.max(1, all);
     }
 
+    /** The number of routes that every node was seen to serve in fleets without any HAProxy. */
+    synchronized int sharedByHeaders() {
+        return rows.entrySet().stream()
+                .filter(row -> row.getKey().hop == Hop.HEADERS)
+                .mapToInt(row -> row.getValue().shared)
+                .sum();
+    }
+
     @Override
     public synchronized String toString() {
         StringBuilder table = new StringBuilder(
