@@ -146,6 +146,17 @@ class BusyWatchTest implements ExtraChecks {
     }
 
     @Test
+    void theOnlySurvivorStaysForTenSeconds() {
+        timesOutBesideAPromptPeer(3);
+
+        timesOut(TWO, 19);
+        assertThat(tracker.busy()).containsExactly(TWO.id());
+
+        timesOut(TWO, 1);
+        assertThat(tracker.verdicts().values()).noneMatch(BackendVerdict::up);
+    }
+
+    @Test
     void onePassBringsAServerBackIfItsPeersAreBusy() {
         timesOutBesideAPromptPeer(3);
         timesOut(TWO, 2);
