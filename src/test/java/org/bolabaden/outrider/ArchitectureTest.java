@@ -261,6 +261,18 @@ class ArchitectureTest {
                 .isEmpty();
     }
 
+    @Test
+    void theArchitecturePageListsTheRulesInTheirOrder() throws IOException {
+        Stream<String> rows = Files.readAllLines(Path.of("docs/development/architecture.md")).stream()
+                .dropWhile(line -> !line.startsWith("| rule |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"));
+
+        assertThat(rows.map(row -> row.split("`", -1)[1]))
+                .containsExactlyElementsOf(
+                        Stream.of(ServerRule.values()).map(ServerRule::word).toList());
+    }
+
     @Nested
     class Libraries extends LibraryRules {
         Libraries() {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.simulation.disk.ProcessEnded;
  * SimulatedThread}, and other tasks run while it waits. Only one task runs at a time, so the seed alone decides chance
  * and order.
  */
-final class Time implements AutoCloseable {
+public final class Time implements AutoCloseable {
     private record Due(long at, long order, Runnable what) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
@@ -35,11 +35,11 @@ final class Time implements AutoCloseable {
      *
      * @param after is called after each step
      */
-    Time(Runnable after) {
+    public Time(Runnable after) {
         this.after = after;
     }
 
-    long now() {
+    public long now() {
         return now;
     }
 
@@ -47,7 +47,7 @@ final class Time implements AutoCloseable {
         return steps;
     }
 
-    void in(long delay, Runnable what) {
+    public void in(long delay, Runnable what) {
         queue.add(new Due(now + Math.max(0, delay), order++, what));
     }
 
@@ -106,7 +106,7 @@ final class Time implements AutoCloseable {
         }
     }
 
-    void runUntil(long end) {
+    public void runUntil(long end) {
         while (!over && !queue.isEmpty() && queue.peek().at() <= end) {
             Due due = queue.remove();
             now = Math.max(now, due.at());

@@ -34,7 +34,6 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
-import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +56,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
     private final SteeredPools pools;
     private final ServiceFaults faults;
-    private Deadline nextWatch = Deadline.now();
+    private Instant nextWatch = Instant.MIN;
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
     private volatile boolean lively;
@@ -110,7 +109,7 @@ public final class OutlierStage implements Stage, CauseSource {
                 Duration.ofMinutes(1),
                 PACE,
                 Duration.ZERO,
-                this::turn,
+                () -> turn(watchTime()),
                 bug -> events.emit(Event.error("outlier_fault").reason(bug.toString())));
     }
 
@@ -154,12 +153,11 @@ public final class OutlierStage implements Stage, CauseSource {
         return Instant.EPOCH.plusNanos(System.nanoTime());
     }
 
-    private Duration turn() {
-        Instant now = watchTime();
+    Duration turn(Instant now) {
         Rotation rotation = inputs.rotation().get();
-        boolean due = nextWatch.hasPassed();
+        boolean due = !now.isBefore(nextWatch);
         if (due) {
-            nextWatch = Deadline.after(watch(rotation, now));
+            nextWatch = now.plus(watch(rotation, now));
         }
         pools.step(rotation, report.suspicions(), settings, due, now);
         lively = pools.anyIsLively(now);
@@ -175,7 +173,7 @@ public final class OutlierStage implements Stage, CauseSource {
                 && watches.values().stream().allMatch(watch -> watch.isCalm(now))) {
             worker.mayRest();
         }
-        return nextWatch.remaining();
+        return Duration.between(now, nextWatch);
     }
 
     /** Judges the sites' failures, and returns the pause until the next time. */

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.settings.PoolRules;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StickyPoolTest {
+    @Test
+    void newClientsGoToTheLocalServerWhileAPeerKeepsThoseWithItsCookie(@TempDir Path home) throws Exception {
+        Files.writeString(home.resolve("watcher.yaml"), "node: node1");
+        Files.writeString(
+                home.resolve("services.yaml"),
+                "version: 1\nhttp: {shop.example.org: {sticky: true, backends: ['node1:80', 'node2:80']}}");
+        ConfigurationDirectory files = new ConfigurationDirectory(home, Map.of());
+        Registry registry = files.registry(files.settings());
+        BackendVerdict up = new BackendVerdict(Status.UP, Instant.EPOCH, "up", Optional.empty());
+        Map<BackendId, BackendVerdict> verdicts =
+                registry.backends().stream().collect(Collectors.toMap(Backend::id, _ -> up));
+        Plan plan = Planner.plan(1, PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, Instant.EPOCH))
+                .plan();
+
+        PoolModel pool = TemplateModelBuilder.of("1", "1", files.settings(), plan, true)
+                .http()
+                .getFirst()
+                .first();
+
+        assertThat(pool.servers()).extracting(ServerModel::local).containsExactly(true, false);
+        assertThat(pool.share(pool.servers().getLast())).isBetween(1, pool.total(pool.servers()) / 1_000);
+    }
+}

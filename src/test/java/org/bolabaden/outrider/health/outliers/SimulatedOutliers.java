@@ -1,0 +1,42 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/** The real {@link OutlierStage} beside a HAProxy, without its thread. */
+public record SimulatedOutliers(OutlierStage stage) {
+    public static SimulatedOutliers of(
+            Supplier<Rotation> plan,
+            HealthTracker health,
+            Supplier<Map<BackendId, ResponseCounts>> counts,
+            OutlierStage.Prober prober,
+            Runnable replan,
+            EventSink events) {
+        return new SimulatedOutliers(new OutlierStage(
+                new OutlierStage.Inputs(
+                        plan,
+                        health,
+                        _ -> false,
+                        () -> Optional.of(counts.get()),
+                        Optional::empty,
+                        () -> {},
+                        Map::of,
+                        Optional::empty,
+                        Set::of,
+                        new FullCopies(Map::of, _ -> {}),
+                        prober),
+                replan,
+                events));
+    }
+
+    public void turn(Instant now) {
+        stage.turn(now);
+    }
+}

@@ -1,0 +1,54 @@
+package org.bolabaden.outrider.simulation.pool;
+
+import java.util.Collections;
+import java.util.PriorityQueue;
+import org.bolabaden.outrider.config.registry.Backend;
+
+/** An application server with four workers and a queue, in which health checks wait as clients do. Times are seconds. */
+final class PoolServer {
+    static final double USUAL_COST = 0.05;
+    private static final int WORKERS = 4;
+
+    final Backend backend;
+    private final PriorityQueue<Double> freeAt = new PriorityQueue<>(Collections.nCopies(WORKERS, 0.0));
+    double slowdown = 1;
+    double errorShare;
+    double distance;
+    double coldUntil;
+    boolean refuses;
+    boolean hangs;
+    boolean failsChecks;
+    boolean failsFrontPage;
+    boolean unreachable;
+
+    PoolServer(Backend backend) {
+        this.backend = backend;
+    }
+
+    /** Returns how long the response takes. A request whose client will have left before its turn costs no work. */
+    double respond(double now, double cost, double patience) {
+        double begin = Math.max(now, freeAt.element());
+        if (hangs || unreachable || begin > now + patience) {
+            return Double.POSITIVE_INFINITY;
+        }
+        double end = begin + cost * slowdown * Math.max(1, (coldUntil - now) / 2);
+        freeAt.remove();
+        freeAt.add(end);
+        return end - now + distance;
+    }
+
+    /** Returns true if a health check and a client would both be served now. */
+    boolean couldServe(double now) {
+        return !refuses && !hangs && !failsChecks && !unreachable && errorShare < 1 && freeAt.element() < now + 2;
+    }
+
+    void recover() {
+        slowdown = 1;
+        errorShare = 0;
+        refuses = false;
+        hangs = false;
+        failsChecks = false;
+        failsFrontPage = false;
+        unreachable = false;
+    }
+}

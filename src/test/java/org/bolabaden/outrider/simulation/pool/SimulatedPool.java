@@ -1,0 +1,146 @@
+package org.bolabaden.outrider.simulation.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.health.drain.Drain;
+import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.Drains;
+import org.bolabaden.outrider.health.outliers.SimulatedOutliers;
+import org.bolabaden.outrider.plan.FleetPart;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.plan.ServerRule;
+import org.bolabaden.outrider.simulation.Time;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
+
+/** One site with its clients. The health tracker, ejection, the controller of weights and the planner are the product's. */
+final class SimulatedPool {
+    // HAProxy's counters are read at this pace.
+    private static final double READING = 0.25;
+
+    final PoolClock clock;
+    final PoolProxy proxy;
+    final Map<BackendId, PoolServer> servers = new LinkedHashMap<>();
+    final Set<ServerRule> acted = EnumSet.noneOf(ServerRule.class);
+    double rate = 60;
+    // False for a proxy that counts no responses, as with TCP sessions.
+    boolean counted = true;
+    private final PoolProbes probes;
+    private final SimulatedOutliers outliers;
+    private final Planner planner;
+    private Drains drains = Drains.NONE;
+    private Plan plan = Plan.EMPTY;
+    private Optional<Instant> due = Optional.empty();
+    private Map<BackendId, ResponseCounts> read = Map.of();
+    private Instant readAt = Instant.EPOCH;
+
+    SimulatedPool(long seed, NodeSettings settings, int size, boolean firstIsLocal) {
+        clock = new PoolClock(new Time(() -> {}), new Random(seed));
+        List<Backend> backends = IntStream.range(0, size)
+                .mapToObj(at -> TestBackends.backend(
+                        "shop.example.org", "node" + at, 80, firstIsLocal && at == 0, Weight.DEFAULT))
+                .toList();
+        backends.forEach(backend -> servers.put(backend.id(), new PoolServer(backend)));
+        Service site = Service.ofContainers(
+                backends.getFirst().id().service(), Section.HTTP, OptionalInt.empty(), backends, Copies.UNSAID);
+        Configuration running = new Configuration(settings, TestBackends.registry(site), clock.instant());
+        proxy = new PoolProxy(clock, servers);
+        probes = new PoolProbes(clock, servers, running, this::replan);
+        outliers = SimulatedOutliers.of(
+                () -> plan,
+                probes.health,
+                () -> read,
+                probes::frontPage,
+                this::replan,
+                event -> assertThat(event.toString()).doesNotContain("_fault"));
+        outliers.stage().configure(running);
+        planner = new Planner(
+                new Planner.Sources(
+                        () -> plan.sequence() + 1,
+                        () -> new Planner.Routed(running, _ -> FleetPart.NONE),
+                        probes.health,
+                        Map::of,
+                        _ -> drains,
+                        _ -> Optional.empty(),
+                        outliers.stage()::outliers),
+                clock);
+        replan();
+        clock.every(READING, this::read);
+        awaitClient(new Random(clock.random().nextLong()));
+    }
+
+    PoolServer server(int number) {
+        return List.copyOf(servers.values()).get(number);
+    }
+
+    /** Tells Outrider that the proxy already uses these servers. */
+    void adopt(Collection<PoolServer> serving) {
+        serving.forEach(server -> probes.health.adopt(Map.of(server.backend.id(), PoolProbes.ADDRESS)));
+    }
+
+    void drain(PoolServer server) {
+        NodeName node = server.backend.node();
+        drains = drains.with(new Drain(
+                new DrainTarget.OfNode(node), Optional.empty(), clock.instant(), Optional.empty(), false, node));
+        replan();
+    }
+
+    void undrain() {
+        drains = Drains.NONE;
+        replan();
+    }
+
+    private void awaitClient(Random clients) {
+        clock.in(clients.nextExponential() / rate, () -> {
+            proxy.request(clients);
+            awaitClient(clients);
+        });
+    }
+
+    private void read() {
+        if (!counted) {
+            proxy.counts.clear();
+        }
+        proxy.counts.forEach((id, now) -> {
+            if (now.answered() > read.getOrDefault(id, ResponseCounts.NONE).answered()) {
+                probes.health.answeredVisitor(id, readAt);
+            }
+        });
+        read = new HashMap<>(proxy.counts);
+        readAt = clock.instant();
+        outliers.turn(readAt);
+        due.filter(readAt::isAfter).ifPresent(_ -> replan());
+    }
+
+    private void replan() {
+        clock.in(0, () -> {
+            Planner.Made made = planner.make(false, 0);
+            plan = made.change().plan();
+            due = made.again();
+            proxy.plan = plan.services().values().iterator().next().servers();
+            proxy.plan.forEach(server -> acted.add(server.rule()));
+        });
+    }
+}
