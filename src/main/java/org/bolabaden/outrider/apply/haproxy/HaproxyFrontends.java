@@ -79,8 +79,7 @@ public final class HaproxyFrontends {
         return applier.reading().statistics().map(stats -> {
             WorkerInfo now = stats.state().worker();
             // In a container, a HAProxy that has started anew gives its worker the same pid again.
-            if (worker.filter(last -> last.pid() == now.pid() && last.uptimeSeconds() <= now.uptimeSeconds() + 1)
-                    .isEmpty()) {
+            if (worker.filter(now::continues).isEmpty()) {
                 workers++;
                 binds = files.map(found -> parse(found.read(now).text())).orElse(Map.of());
             }

@@ -39,6 +39,11 @@ public final class ProxyChecks {
         return result(row).contains("OK");
     }
 
+    /** Returns true if the last check failed. Before a worker's first check, it has neither passed nor failed. */
+    public static boolean failed(ProxyStats row) {
+        return !passed(row) && !Set.of("", "INI", "UNK").contains(result(row));
+    }
+
     static boolean asks(String result) {
         return result.startsWith("L7") || result.startsWith("PROC");
     }

@@ -79,11 +79,8 @@ public final class HaproxySource implements CauseSource {
             return false;
         }
         Registry before = services.registry();
-        // In a container, a HAProxy that has started anew gives its worker the same pid again.
-        if (actual.map(ActualState::worker)
-                .filter(last -> last.pid() == now.worker().pid()
-                        && last.uptimeSeconds() <= now.worker().uptimeSeconds() + 1)
-                .isEmpty()) {
+
+        if (actual.map(ActualState::worker).filter(now.worker()::continues).isEmpty()) {
             ConfigurationFiles.Found found = new ConfigurationFiles(config, List.of()).read(now.worker());
             fileChanged = found.changed();
             checks = FileCheck.byBackend(found.text(), found.changed());

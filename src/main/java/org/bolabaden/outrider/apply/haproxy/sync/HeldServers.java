@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.plan.Handling.Order;
@@ -46,7 +48,7 @@ final class HeldServers {
     private long renewedAt;
 
     /** Works out which servers are held, after the plan's commands have been sent. */
-    void follow(DesiredState desired, ActualState actual, OwnServerChanges changes, long now) {
+    void follow(DesiredState desired, ActualState actual, OwnServerChanges changes, ProxyChecks checks, long now) {
         if (renewal.isEmpty()) {
             renewedAt = now;
         }
@@ -56,10 +58,23 @@ final class HeldServers {
         for (DesiredState.Pool pool : desired.pools()) {
             if (pool.handWritten()) {
                 pool.servers()
-                        .forEach(server -> actual.server(server.ref())
-                                .ifPresent(state -> follow(server, state, pool.exclusive(), changes)));
+                        .forEach(server -> actual.server(server.ref()).ifPresent(state -> {
+                            if (!pool.exclusive() && failsHaproxysCheck(server, state, actual, checks)) {
+                                // A further hold would only make the count of its rise begin later.
+                                changes.setDown(state.ref(), false);
+                            }
+                            follow(server, state, pool.exclusive(), changes);
+                        }));
             }
         }
+    }
+
+    private static boolean failsHaproxysCheck(
+            DesiredState.Server server, ServerState now, ActualState actual, ProxyChecks checks) {
+        ProxyStats row = actual.serverStats().get(now.ref());
+        return row != null
+                && ProxyChecks.failed(row)
+                && UserServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
     }
 
     private void follow(DesiredState.Server server, ServerState now, boolean exclusive, OwnServerChanges changes) {
@@ -67,8 +82,9 @@ final class HeldServers {
         OwnChange change = changes.of(ref);
         boolean out = server.admin() == Admin.MAINT;
         if (server.ready()) {
-            // A dead last server is left to HAProxy's check, but our check may still be the first to see it return.
-            changes.setDown(ref, !exclusive && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
+            // A dead last server is left to HAProxy's check. In a rendered file, ours may still bring it back.
+            changes.setDown(
+                    ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
         } else if (out && exclusive && change.admin() == Admin.DRAIN) {
             handBack.add(new Command.SetState(ref, Admin.READY));
         } else if (server.handling().leftToHaproxy() && now.checkConfigured()) {

@@ -126,6 +126,7 @@ final class StateSync {
     /** Takes a full reading that began after the last command. */
     ActualState take(ActualState now) {
         ActualState before = actual;
+        returning.confirm(now);
         if (before != null && !now.worker().continues(before.worker())) {
             anotherWorker();
             returning.adopt(before.servers(), now);
@@ -254,7 +255,7 @@ final class StateSync {
                 } else {
                     drift.forget();
                 }
-                holds.follow(desired, state, changed, ticks.nanos());
+                holds.follow(desired, state, changed, checks, ticks.nanos());
                 returning.remember(state);
                 earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
                 comparison = settled(plan, desired, state);
@@ -265,14 +266,24 @@ final class StateSync {
             }
             sent += todo.size();
             atOurEnd.add(HeldServers.handBackOf(todo, desired, state, changed), state);
-            removals.sending(todo, state, ticks.nanos());
-            sender.send(todo, state);
+
+            send(todo, state);
             ActualState before = state;
             state = readBack(before, todo);
             if (state.worker().pid() != before.worker().pid()
                     || !state.servers().keySet().equals(before.servers().keySet())) {
                 desired = desired(plan, state);
             }
+        }
+    }
+
+    private void send(List<Command> todo, ActualState state) throws IOException {
+        removals.sending(todo, state, ticks.nanos());
+        try {
+            sender.send(todo, state);
+        } catch (IOException unanswered) {
+            returning.unanswered(todo);
+            throw unanswered;
         }
     }
 

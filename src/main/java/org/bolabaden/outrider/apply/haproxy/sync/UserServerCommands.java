@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.EnableAgent;
@@ -116,7 +117,7 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
             }
         } else if (now.admin() == Admin.READY) {
             if (!server.handling().leftToHaproxy()) {
-                hold(now, out);
+                hold(server, now, out);
             }
         } else if (wouldOutlastUs(now)) {
             comeIn(now.ref(), out);
@@ -134,10 +135,13 @@ record UserServerCommands(ObservedLimits limits, boolean exclusive) {
                 && (now.admin() == Admin.DRAIN || !(added || now.disabledInFile()));
     }
 
-    private void hold(ServerState now, List<Command> out) {
-        // A check that asks for more than a connection and has the server down brings it back as it would without us.
-        boolean leftToHaproxy =
-                !exclusive && now.checkEnabled() && !limits.onlyConnects().test(now);
+    /** Returns true if HAProxy's check, once it has the server down, is good enough to bring it back as it would without us. */
+    static boolean returnsByHaproxy(Server server, ServerState now, Predicate<ServerState> onlyConnects) {
+        return now.checkEnabled() && (server.followed() || !onlyConnects.test(now));
+    }
+
+    private void hold(Server server, ServerState now, List<Command> out) {
+        boolean leftToHaproxy = !exclusive && returnsByHaproxy(server, now, limits.onlyConnects());
         if (now.operational() != 0 || !(isHeld(now) || leftToHaproxy)) {
             out.add(new HealthDown(now.ref()));
         }

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 /** A real HAProxy with the backend {@code pool} and a {@code server-state-file}, to which a test applies plans step by step. */
 final class SteppedSync implements AutoCloseable {
     final HaproxyProcess haproxy;
+    Runnable afterNextCommands = () -> {};
     private final Path directory;
     private StateSync sync;
     private long sequence;
@@ -45,7 +46,14 @@ final class SteppedSync implements AutoCloseable {
                 new ConfigurationFiles(Optional.of(haproxy.file()), List.of()),
                 EarlierChanges.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
                 _ -> {},
-                ApplierListener.NONE,
+                new ApplierListener() {
+                    @Override
+                    public void commands(int accepted, int refused) {
+                        Runnable once = afterNextCommands;
+                        afterNextCommands = () -> {};
+                        once.run();
+                    }
+                },
                 SinglePrimaryListener.NONE,
                 new Ticker() {
                     @Override
@@ -72,6 +80,10 @@ final class SteppedSync implements AutoCloseable {
     void apply(Plans plans) throws IOException {
         sync.refresh();
         assertThat(sync.converge(plans.plan(++sequence)).proven()).isTrue();
+    }
+
+    boolean holdsServers() {
+        return sync.holdsServers();
     }
 
     void saveStates() throws IOException {

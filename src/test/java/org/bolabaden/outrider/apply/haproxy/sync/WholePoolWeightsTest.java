@@ -1,11 +1,16 @@
 package org.bolabaden.outrider.apply.haproxy.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.config.registry.values.Weight;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +68,33 @@ class WholePoolWeightsTest {
         assertThat(pool.weights()).isEqualTo("37 101 101");
         pool.apply(healthy());
         assertThat(pool.weights()).isEqualTo("1 1 1");
+    }
+
+    @Test
+    void aReloadRightAfterOurCommandsLeavesTheWeightsOurs() throws IOException {
+        startWithASlowServer(HaproxyVersion.V3_2);
+        pool.saveStates();
+        pool.afterNextCommands = () -> assertDoesNotThrow(pool::reload);
+
+        pool.apply(slow(8));
+
+        assertThat(pool.weights()).isEqualTo("8 101 101");
+    }
+
+    @Test
+    void aWeightThatHaproxySetAfterOurTimeoutIsOurs() throws IOException {
+        startWithASlowServer(HaproxyVersion.V2_6);
+        OwnServerChanges changes = new OwnServerChanges(false);
+        ReturningChanges returning = new ReturningChanges(changes);
+        ServerRef first = new ServerRef("pool", "one");
+
+        returning.unanswered(List.of(new Command.SetWeight(first, new Weight(36))));
+        returning.confirm(pool.haproxy.read());
+        assertThat(changes.foreignWeights(pool.haproxy.read())).containsExactly(first);
+
+        returning.unanswered(List.of(new Command.SetWeight(first, new Weight(37))));
+        returning.confirm(pool.haproxy.read());
+        assertThat(changes.foreignWeights(pool.haproxy.read())).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.TcpServer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -46,6 +47,26 @@ class WrittenRiseTest {
             pool.apply(otherServes ? back.ready(HOST, 2) : back.maint(HOST, 2));
 
             assertThat(pool.haproxy.server("pool", "one").serving()).isEqualTo(returns);
+        }
+    }
+
+    @Test
+    void ourHoldEndsOnceHaproxysCheckFailsTooSoThatItCountsTheRiseUndisturbed() throws Exception {
+        TcpServer health = TcpServer.echo();
+        try (SteppedSync pool = new SteppedSync(
+                directory,
+                HaproxyVersion.V3_2,
+                "server one 127.0.0.1:1 check inter 100ms rise 10000 port " + health.port(),
+                "server two 127.0.0.1:2")) {
+            Plans out = Plans.service("pool").maint(HOST, 1).ready(HOST, 2);
+            pool.apply(out);
+            assertThat(pool.holdsServers()).isTrue();
+
+            health.close();
+            awaitResult(pool, "L4CON");
+            pool.apply(out);
+
+            assertThat(pool.holdsServers()).isFalse();
         }
     }
 
