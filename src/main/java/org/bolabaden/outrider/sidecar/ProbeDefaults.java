@@ -27,7 +27,7 @@ public final class ProbeDefaults {
             NodeName node, Supplier<Registry> registry, int maxConcurrent, AddressRule addresses) {
         return new ProbeSettings(
                 Math.max(1, maxConcurrent),
-                "outrider/" + Version.number(),
+                Version.userAgent(),
                 new HostTrust(),
                 name -> registry.get()
                         .service(name)

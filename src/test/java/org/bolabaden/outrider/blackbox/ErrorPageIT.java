@@ -61,7 +61,7 @@ class ErrorPageIT {
             sidecar.services("http: {shop: {check: {path: /}, backends: ['%s']}}".formatted(address))
                     .watcher("""
                             haproxy: {socket: '%s', config: '%s'}
-                            notify: [{name: phone, ntfy: {url: 'http://%s/alarms'}}]
+                            notify: [{name: phone, ntfy: {url: 'http://%s/alarms'}, alert_after: 0s}]
                             """.formatted(haproxy.socket(), haproxy.file(), address))
                     .start();
             await().atMost(Sidecar.PATIENCE)

@@ -42,7 +42,7 @@ class NotificationsIT {
                         health_checks: {interval: 500ms}
                         notify:
                           - {name: hook, webhook: {url: "%s", token_file: token}, events: [backend_down], group_for: 3s, repeat_after: off}
-                          - {slack: {url_file: slack-url}, events: [backend_down], group_for: 0s}
+                          - {slack: {url_file: slack-url}, events: [backend_down], alert_after: 0s, group_for: 0s}
                         """.formatted(receiver.url("/hook")))
                 .services("""
                         version: 1

@@ -119,11 +119,26 @@ class RedisRunbooksIT {
     }
 
     @Test
-    void writesFailWithNoReplicas() throws IOException {
+    void writesFailWithNoReplicas() throws Exception {
         try (RedisSite site = new RedisSite(directory)) {
+            String replicas = "redis-main/%s,redis-main/%s"
+                    .formatted(site.redis(2).endpoint(), site.redis(3).endpoint());
+            await().atMost(Sidecar.PATIENCE)
+                    .untilAsserted(() -> assertThat(Artefact.runIn(directory, "simulate", "--down", replicas))
+                            .returns(1, Artefact.Ended::exit)
+                            .extracting(Artefact.Ended::out)
+                            .asString()
+                            .contains("would refuse writes"));
             site.redis(2).kill();
             site.redis(3).kill();
             site.awaitWrite("NOREPLICAS");
+            await().atMost(Sidecar.PATIENCE)
+                    .until(() -> site.sidecar
+                            .get("/api/v1/overview")
+                            .json()
+                            .path("headline")
+                            .asText()
+                            .endsWith("is down: redis-main"));
             RedisRunbook.run(ManualSection.NOREPLICAS, site);
             site.awaitWriteTo(site.redis(1));
         }

@@ -126,10 +126,10 @@ final class SecretsEverywhere implements AutoCloseable {
                   - {name: bad, webhook: {url: "http://127.0.0.1:%3$d/no/%7$s?key=%8$s"}, group_for: 0s}
                   - {name: moved, webhook: {url: "http://127.0.0.1:%3$d/redirect", token_file: hook-token}, group_for: 0s}
                   - {name: open, webhook: {url: "http://127.0.0.1:%3$d/open", token_file: open-token}, group_for: 0s}
-                  - {name: gone, ntfy: {url: "http://127.0.0.1:%4$d/%9$s", token_file: ntfy-token}, group_for: 0s}
-                  - {slack: {url_file: slack-url}, events: [backend_down], group_for: 0s}
-                  - {discord: {url_file: discord-url}, group_for: 0s}
-                  - {email: {server: "127.0.0.1:%4$d", tls: none, user: me, password_file: mail-password, from: a@example.org, to: [b@example.org]}, group_for: 0s}
+                  - {name: gone, ntfy: {url: "http://127.0.0.1:%4$d/%9$s", token_file: ntfy-token}, alert_after: 0s, group_for: 0s}
+                  - {slack: {url_file: slack-url}, events: [backend_down], alert_after: 0s, group_for: 0s}
+                  - {discord: {url_file: discord-url}, alert_after: 0s, group_for: 0s}
+                  - {email: {server: "127.0.0.1:%4$d", tls: none, user: me, password_file: mail-password, from: a@example.org, to: [b@example.org]}, alert_after: 0s, group_for: 0s}
                 """.formatted(
                         controls.plant("node"),
                         sidecar.port(),

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 final class Phone {
     // The limit would hold back the end of an alarm, for which the next round waits.
     static final String SETTING =
-            "notify: [{name: phone, ntfy: {url: 'http://127.0.0.1:8099/topic'}, min_level: error, most_per_hour: 1000}]";
+            "notify: [{name: phone, ntfy: {url: 'http://127.0.0.1:8099/topic'}, min_level: error, alert_after: 0s, most_per_hour: 1000}]";
 
     private static final int PORT = 8099;
     private static final int HIGH_PRIORITY = 4;

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonCommand;
@@ -71,12 +72,19 @@ public final class SimulateCommand extends JsonCommand {
         if (!json() && !known.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
+        Set<ServiceName> readOnly = ReplicaNeeds.unmet(sidecar, registry, verdicts);
         return tell(
-                json(now, then),
-                then.services().keySet().stream()
-                        .noneMatch(name -> serving(then, name).isEmpty()),
-                terminal -> then.services()
-                        .forEach((name, service) -> print(terminal, service, serving(then, name), serving(now, name))));
+                json(now, then, readOnly),
+                readOnly.isEmpty()
+                        && then.services().keySet().stream()
+                                .noneMatch(name -> serving(then, name).isEmpty()),
+                terminal -> then.services().forEach((name, service) -> {
+                    print(terminal, service, serving(then, name), serving(now, name));
+                    if (readOnly.contains(name)) {
+                        terminal.say(terminal.bad(
+                                "  down: it would refuse writes, with fewer replicas than min-replicas-to-write"));
+                    }
+                }));
     }
 
     /** The fleet would pass each turn on by the checks that are simulated. */
@@ -140,12 +148,15 @@ public final class SimulateCommand extends JsonCommand {
         return backends.isEmpty() ? "no backend" : String.join(", ", backends);
     }
 
-    private static ArrayNode json(Plan now, Plan then) {
+    private static ArrayNode json(Plan now, Plan then, Set<ServiceName> readOnly) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         then.services().forEach((name, planned) -> {
             ObjectNode service = list.addObject().put("service", name.value());
             serving(now, name).forEach(service.putArray("serving_now")::add);
             serving(then, name).forEach(service.putArray("would_serve")::add);
+            if (readOnly.contains(name)) {
+                service.put("refuses_writes", true);
+            }
             planned.panic().ifPresent(why -> service.put("panic", why));
             planned.allMuted().ifPresent(why -> service.put("muted", why));
             drained(planned).forEach(backend -> service.withArray("drained").add(backend));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,10 @@ public final class DockerStage implements Stage {
     private final ExitDetails exits = new ExitDetails();
     private final OrderlyUpdates updates = new OrderlyUpdates();
     private final RemovedCrashes crashes = new RemovedCrashes();
+    private final VanishedContainers vanishing = new VanishedContainers();
+    private final ContainerTroubles troubles = new ContainerTroubles();
+    private Map<String, String> vanished = Map.of();
+    private Set<String> troubled = Set.of();
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
     private ContainerStates states = new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerNews.NONE);
@@ -135,6 +140,8 @@ public final class DockerStage implements Stage {
         states = ContainerStates.read(all, exits::of, changes::wasStopped);
         updates.listed(all, running, now);
         removed = crashes.listed(all, running, states.byRequest().keySet(), now);
+        vanished = vanishing.listed(all, running, now);
+        troubled = troubles.listed(all, now);
         listedAt = now;
         heard = true;
         if (failures >= REPORTED_AT) {
@@ -182,12 +189,21 @@ public final class DockerStage implements Stage {
     private boolean died(String container, int code, Instant now) {
         boolean updated = updates.died(container, now);
         boolean crashed = crashes.died(container, code, now);
+        if (crashed) {
+            troubles.crashed(container, now);
+        }
         return changes.died(container, code, now) || updated || crashed;
     }
 
     private static Instant time(JsonNode event) {
         long nanos = event.path("timeNano").asLong();
         return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
+    }
+
+    private ContainerNews news() {
+        Set<String> entries = new HashSet<>(updates.entries());
+        entries.addAll(troubled);
+        return new ContainerNews(entries, removed, vanished, OutriderLabels.checks(running.stream()));
     }
 
     private void take() {
@@ -199,8 +215,7 @@ public final class DockerStage implements Stage {
                         .filter(container -> !changes.isStopping(container.place(), now)
                                 || OutriderLabels.copies(container).takesTurns())
                         .toList())
-                .with(states.with(changes.all())
-                        .with(new ContainerNews(updates.entries(), removed, OutriderLabels.checks(running.stream()))));
+                .with(states.with(changes.all()).with(news()));
         seen = Optional.of(next);
         changed.run();
     }

@@ -34,6 +34,11 @@ public record GoneName(
         return isDown() || (!isEnded() && missing.absence() == Absence.CRASHED);
     }
 
+    /** Returns true if the name's last container was removed, and that may have been an accident. */
+    boolean hasVanished() {
+        return missing.hasVanished() && !replaced && !forgotten;
+    }
+
     /** Returns true if the text is the name of the service or of the host. */
     boolean isCalled(String text) {
         return service.value().equalsIgnoreCase(text)

@@ -61,7 +61,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
     /** Returns the copies that {@code outrider forget} ends for this host or service. */
     public List<GoneName> toForget(String name) {
         List<GoneName> called = all.stream()
-                .filter(gone -> gone.isFault() && gone.isCalled(name))
+                .filter(gone -> (gone.isFault() || gone.hasVanished()) && gone.isCalled(name))
                 .toList();
         List<GoneName> ofService = called.stream()
                 .filter(gone -> gone.service().value().equalsIgnoreCase(name))
@@ -89,10 +89,20 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the services of which a container has crashed, and does not run now. */
+    public Set<String> crashed() {
+        return all.stream()
+                .filter(gone -> gone.isFault() && gone.missing().absence() == Absence.CRASHED)
+                .map(gone -> gone.service().value())
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the causes for stopped containers. A dead node has a cause of its own. */
     public Stream<Cause> causes(Instant now) {
+        Map<ServiceName, List<GoneName>> lost = new TreeMap<>(down());
+        all.stream().filter(GoneName::hasVanished).forEach(gone -> lost.putIfAbsent(gone.service(), List.of(gone)));
         return Stream.concat(
-                down().values().stream().flatMap(copies -> outage(copies, now).stream()),
+                lost.values().stream().flatMap(copies -> outage(copies, now).stream()),
                 all.stream()
                         .filter(gone -> gone.replaced() && gone.isFault() && !gone.drained())
                         .map(gone -> Cause.ofService(
@@ -126,7 +136,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
         String container = gone.missing().container();
         String forget = "'outrider forget " + gone.service() + "'";
         if (gone.missing().isStarting()) {
-            return "Wait. If it takes too long, read 'docker logs " + container + "' on " + gone.node() + ".";
+            return "On " + gone.node() + ", 'docker logs " + container + "' shows how far its start has come.";
         }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget

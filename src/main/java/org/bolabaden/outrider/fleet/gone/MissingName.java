@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.fleet.gone;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 
 /**
@@ -13,10 +14,26 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
 public record MissingName(OfferedName name, Absence absence, Instant since, String why, String container) {
 
     private static final String NOT_RESTORED = "the node was restored without its container";
+    private static final String VANISHED = " was removed, while the rest of its Compose project runs";
 
     /** Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release know. */
     public static MissingName notRestored(OfferedName name, Instant now) {
         return new MissingName(name, Absence.STOPPED, now, NOT_RESTORED, "");
+    }
+
+    /** Returns a name whose container was removed. One that has vanished from a running project gives up its claim all the same. */
+    static MissingName removed(OfferedName name, Instant since, Optional<String> vanished) {
+        return new MissingName(
+                name,
+                Absence.REMOVED,
+                since,
+                vanished.map(container -> "its container " + container + VANISHED)
+                        .orElse("its container was removed"),
+                "");
+    }
+
+    boolean hasVanished() {
+        return why.endsWith(VANISHED);
     }
 
     public boolean isNotRestored() {

@@ -77,7 +77,8 @@ public record OwnMissingNames(
         // of it.
         Instant removed = known.absence().keepsClaim() ? now : known.since();
         return state.map(found -> ofContainer(name, known.since(), found))
-                .orElseGet(() -> new MissingName(name, Absence.REMOVED, removed, "its container was removed", ""));
+                .orElseGet(() ->
+                        MissingName.removed(name, removed, states.news().vanishedContainer(name.asker(), name.host())));
     }
 
     private static MissingName ofContainer(OfferedName name, Instant since, ContainerState state) {

@@ -104,7 +104,7 @@ record RivalCauses(HolderDecision decision, Holder holder, Instant since) {
                 name(),
                 name() + " is refused at this node",
                 HolderWords.WAITS,
-                "Wait. The node then goes by its own record.",
+                "'outrider peers' shows which nodes do not answer. Without them, this node soon goes by its own record.",
                 since,
                 List.of(name()));
     }

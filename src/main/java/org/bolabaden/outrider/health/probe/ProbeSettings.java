@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * What the engine needs to know besides the backends.
  *
  * @param maxConcurrent checks with an open connection at once; one beyond it is late, not failed; 1 to 65536
- * @param userAgent the {@code User-Agent} of HTTP checks, {@code outrider/1.0.0}
+ * @param userAgent the {@code User-Agent} of HTTP checks, {@code outrider/1.0.0 (monitor; bot)}
  * @param tls supplies the trusted CAs for TLS checks of services that name none; asked for each connection, off the
  *     loop, so it may be slow once
  * @param namesHost whether a service's name is a host name (those of the {@code http} section are), which then is the
@@ -30,8 +30,8 @@ public record ProbeSettings(
         if (maxConcurrent < 1 || maxConcurrent > 65_536) {
             throw new IllegalArgumentException("maxConcurrent out of range: " + maxConcurrent + " (1 to 65536)");
         }
-        if (!userAgent.matches("[\\x21-\\x7e]+")) {
-            throw new IllegalArgumentException("not a User-Agent: '" + userAgent + "' (visible ASCII, no spaces)");
+        if (!userAgent.matches("[!-~][ -~]*")) {
+            throw new IllegalArgumentException("not a User-Agent: '" + userAgent + "' (printable ASCII)");
         }
     }
 }

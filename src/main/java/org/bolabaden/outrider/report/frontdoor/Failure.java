@@ -42,7 +42,7 @@ record Failure(OwnVisit visit, VisitAnswer answer, boolean real, int count, Inst
     /** Returns the time until the next request. */
     Duration pause() {
         if (real) {
-            return served > 0 || hasLasted(LONG_OUTAGE) ? SLOWLY : AT_FIRST.after(count);
+            return hasLasted(LONG_OUTAGE) ? SLOWLY : AT_FIRST.after(count);
         }
         if (answer.hadNoConnection() || (answer.kind() != VisitAnswer.Kind.UNCLEAR && count < 3)) {
             return WHILE_UNCONNECTED.after(count);

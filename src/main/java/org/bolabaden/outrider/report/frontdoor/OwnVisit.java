@@ -20,7 +20,7 @@ record OwnVisit(Endpoint address, Scheme scheme, String host, String path, Map<S
      *
      * @param direct whether it goes round the proxy
      * @param awake the ports of which one must be open first, because the request could wake the application; empty if it cannot
-     * @param logins the login servers of which one must refuse connections first; empty if the request does not wait for that
+     * @param logins the login servers of which one must refuse connections or hang first; empty if the request does not wait for that
      * @param scope the rule for the paths to which it follows a redirect; empty if it follows none
      */
     record Terms(boolean direct, List<Endpoint> awake, List<Endpoint> logins, Optional<String> scope) {
@@ -50,7 +50,7 @@ record OwnVisit(Endpoint address, Scheme scheme, String host, String path, Map<S
         return with(new Terms(terms.direct, ports, terms.logins, terms.scope));
     }
 
-    OwnVisit ifRefusedBy(List<Endpoint> logins) {
+    OwnVisit ifOneIsDead(List<Endpoint> logins) {
         return with(new Terms(terms.direct, terms.awake, logins, terms.scope));
     }
 

@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Lets evidence age. An application without visitors gets one request a minute, for which its hosts and paths take turns. */
+/** Lets evidence age. A healthy application gets one probe a minute, for which its hosts and paths take turns. */
 final class RestTurns {
     private static final Duration PERIOD = Duration.ofMinutes(1);
+    // A site that flaps could pass one probe a minute, and its recovery would be reported.
+    private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
+    private static final Duration RECOVERING = Duration.ofMinutes(2);
 
     private final Collection<List<WayRecord>> applications;
 
     RestTurns(Collection<WayRecord> all) {
         applications = all.stream()
-                .filter(record -> !record.way().application().name().isEmpty())
+                .filter(record -> record.way().isProbedAtRest())
                 .collect(Collectors.groupingBy(
                         record -> record.way().application().name()))
                 .values();
@@ -29,7 +32,8 @@ final class RestTurns {
     }
 
     private static List<WayRecord> due(List<WayRecord> ways, Instant now) {
-        Instant aged = now.minus(PERIOD);
+        boolean recovering = ways.stream().anyMatch(way -> way.recoveredAt().isAfter(now.minus(RECOVERING)));
+        Instant aged = now.minus(recovering ? AFTER_OUTAGE : PERIOD);
         Optional<Instant> failing =
                 ways.stream().flatMap(way -> way.failingSince().stream()).max(Instant::compareTo);
         if (failing.isPresent()) {

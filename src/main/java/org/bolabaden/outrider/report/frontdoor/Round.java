@@ -8,7 +8,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** The reasons to ask on a way, from the weakest to the strongest. Each has its requests, which are sent until one fails. Pure. */
 enum Round {
-    /** No visitor has been served for a minute. */
+    /** The last probe is a minute old. */
     REST,
     /** An operator wants to know. */
     EXPLAIN,
@@ -49,6 +49,6 @@ enum Round {
         }
         // A login server that is dead sees nothing either, and its site is gone.
         List<Endpoint> logins = way.application().logins();
-        return logins.isEmpty() ? Optional.empty() : Optional.of(visit.ifRefusedBy(logins));
+        return logins.isEmpty() ? Optional.empty() : Optional.of(visit.ifOneIsDead(logins));
     }
 }

@@ -176,7 +176,13 @@ final class TraefikWays {
         Optional<String> page = visited.hasWrittenPage()
                 ? Optional.of(visited.path())
                 : page(router, way.known().host());
-        return RouterChain.of(router, traefik, chains).addTo(way, page, visited.scope(), visited.hasWrittenPage());
+        return RouterChain.of(router, traefik, chains)
+                .addTo(way, page, visited.scope(), visited.hasWrittenPage())
+                .with(Trait.NAMED_PAGE, visited.hasWrittenPage() || hasNamedPage(router));
+    }
+
+    private boolean hasNamedPage(Router router) {
+        return running.registry().discovery().checks().path(router.shortName()).isPresent();
     }
 
     /** Returns the page that the container's label names, or else one that the router takes among others. */
@@ -312,6 +318,8 @@ final class TraefikWays {
                         request(new RouterTable.Entrance(router.entryPoints().getFirst(), tls), host, path))
                 .map(visit -> Way.pending(Facts.TRAEFIK, name, host).asking(visit.following(scope)))
                 .orElseGet(() -> Way.spared(Facts.TRAEFIK, name, host));
-        return Optional.of(RouterChain.of(router, traefik, chains).addTo(way, page, scope, false));
+        return Optional.of(RouterChain.of(router, traefik, chains)
+                .addTo(way, page, scope, false)
+                .with(Trait.NAMED_PAGE, hasNamedPage(router)));
     }
 }

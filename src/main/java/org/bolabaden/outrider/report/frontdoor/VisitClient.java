@@ -37,6 +37,7 @@ final class VisitClient {
     private static final int HELD_MILLIS = 200;
     private static final int BODY_BYTES = 1_000;
     private static final int MOST_REDIRECTS = 8;
+    private static final String WHOLE_SERVER = "*";
 
     private VisitClient() {}
 
@@ -50,17 +51,25 @@ final class VisitClient {
     /** Blocks for some seconds for each redirect. */
     static VisitAnswer send(OwnVisit visit) {
         OwnVisit.Terms terms = visit.terms();
-        if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(login -> knock(login) == Kind.REFUSED)) {
-            return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since a login would answer");
-        }
-        if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(port -> knock(port) == Kind.ANSWERED)) {
+        if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(VisitClient::isOpen)) {
             return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since the application may sleep");
+        }
+        if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(VisitClient::isDead)) {
+            return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since a login would answer");
         }
         try {
             return follow(visit);
         } catch (RuntimeException unreadable) {
             return VisitAnswer.without(Kind.UNCLEAR, "gets an answer that Outrider cannot read");
         }
+    }
+
+    /** Any HTTP server answers this request by itself, so it is no attempt to log in, and wakes no application. */
+    private static boolean isDead(Endpoint authServer) {
+        Kind answer = once(OwnVisit.request(authServer, false, authServer.toString(), WHOLE_SERVER))
+                .answer()
+                .kind();
+        return answer == Kind.REFUSED || answer == Kind.SILENT;
     }
 
     private static VisitAnswer follow(OwnVisit first) {
@@ -94,14 +103,12 @@ final class VisitClient {
         socket.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MILLIS);
     }
 
-    private static Kind knock(Endpoint port) {
+    private static boolean isOpen(Endpoint port) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             connect(socket, port);
-            return Kind.ANSWERED;
-        } catch (ConnectException refused) {
-            return Kind.REFUSED;
-        } catch (IOException silent) {
-            return Kind.UNREACHABLE;
+            return true;
+        } catch (IOException closed) {
+            return false;
         }
     }
 
@@ -152,8 +159,9 @@ final class VisitClient {
     private static Reply ask(Socket socket, OwnVisit visit) throws IOException {
         try (HttpExchange exchange = new HttpExchange(new Timed(socket, Deadline.after(SLOWEST_PAGE)))) {
             Map<String, String> headers = new HashMap<>(visit.headers());
-            headers.putAll(Map.of("Host", visit.host(), "User-Agent", "outrider/" + Version.number(), "Accept", "*/*"));
-            int status = exchange.ask(HttpMethod.GET, visit.path(), headers, new byte[0]);
+            headers.putAll(Map.of("Host", visit.host(), "User-Agent", Version.userAgent(), "Accept", "*/*"));
+            HttpMethod method = visit.path().equals(WHOLE_SERVER) ? HttpMethod.OPTIONS : HttpMethod.GET;
+            int status = exchange.ask(method, visit.path(), headers, new byte[0]);
             return new Reply(
                     VisitAnswer.of(visit, status, exchange::header, status >= 400 ? start(exchange) : ""),
                     exchange.header("Location")

@@ -6,10 +6,18 @@ import org.bolabaden.outrider.fleet.traefik.RouterResults;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
-/** How many requests of one way a proxy has served and failed since it began to count. Redirects and refusals by a login are neither. */
-record VisitorCounts(long served, long failed) {
+/**
+ * How many requests of one way a proxy has served and failed since it began to count. Redirects and refusals are neither.
+ *
+ * @param refused the responses with 403 or 404, which only Traefik counts
+ */
+record VisitorCounts(long served, long failed, long refused) {
 
     static final VisitorCounts NONE = new VisitorCounts(0, 0);
+
+    VisitorCounts(long served, long failed) {
+        this(served, failed, 0);
+    }
 
     /** Sums Traefik's results by the name of each router, and by the {@link #ofService} of each service. */
     static Map<String, VisitorCounts> of(RouterResults results) {
@@ -25,7 +33,8 @@ record VisitorCounts(long served, long failed) {
 
     private static VisitorCounts ofTraefik(int status, long count) {
         boolean failed = status == 400 || (status >= RouterResults.ABANDONED && status != VisitAnswer.NOT_IMPLEMENTED);
-        return new VisitorCounts(status / 100 == 2 ? count : 0, failed ? count : 0);
+        return new VisitorCounts(
+                status / 100 == 2 ? count : 0, failed ? count : 0, status == 403 || status == 404 ? count : 0);
     }
 
     /** Returns what that proxy has counted for a request of Outrider's, with its redirects. */
@@ -50,17 +59,18 @@ record VisitorCounts(long served, long failed) {
     }
 
     VisitorCounts minus(VisitorCounts other) {
-        return new VisitorCounts(Math.max(0, served - other.served), Math.max(0, failed - other.failed));
+        return new VisitorCounts(
+                Math.max(0, served - other.served),
+                Math.max(0, failed - other.failed),
+                Math.max(0, refused - other.refused));
     }
 
     VisitorCounts plus(VisitorCounts other) {
-        return new VisitorCounts(served + other.served, failed + other.failed);
+        return new VisitorCounts(served + other.served, failed + other.failed, refused + other.refused);
     }
 
     /** Returns the growth. Failures that have become fewer show that the proxy has begun anew. */
     VisitorCounts since(VisitorCounts earlier) {
-        return failed < earlier.failed
-                ? this
-                : new VisitorCounts(Math.max(0, served - earlier.served), failed - earlier.failed);
+        return failed < earlier.failed ? this : minus(earlier);
     }
 }

@@ -12,13 +12,15 @@ final class Visitors {
     private static final Duration LONGEST_GAP = Duration.ofSeconds(10);
     // A request that no reading has shown by then was not counted, and must not cancel a visitor's.
     private static final Duration OWED = Duration.ofSeconds(15);
+    // Errors that come more often are usual for the site, as those of scanners are.
+    private static final Duration WITHOUT_ERRORS = Duration.ofMinutes(10);
 
     private VisitorCounts total = VisitorCounts.NONE;
     private VisitorCounts own = VisitorCounts.NONE;
     private Instant ownUntil = Instant.MIN;
     private Instant servedAt = Instant.MIN;
     private Instant failedAt = Instant.MIN;
-    private boolean mostlyServed;
+    private Instant errorAt = Instant.MIN;
     // The failures since a visitor was last served.
     private long run;
     private Instant runBegan = Instant.MIN;
@@ -42,7 +44,7 @@ final class Visitors {
     }
 
     void count(VisitorCounts grown, Instant now) {
-        mostlyServed = grown.served() > grown.failed();
+
         if (grown.failed() > 0) {
             fail(grown.failed(), now);
         }
@@ -104,9 +106,14 @@ final class Visitors {
         return failedAt.isAfter(now.minus(time));
     }
 
-    /** Returns true if the last reading with visitors came after that time, and most of them were served. */
-    boolean wereServedAfter(Instant time) {
-        return mostlyServed && servedAt.isAfter(time);
+    /** Notes the errors among those responses, and returns true if the site has had none for a long time. */
+    boolean noteFirstError(VisitorCounts grown, Instant now) {
+        if (grown.failed() + grown.refused() == 0) {
+            return false;
+        }
+        boolean first = errorAt.isBefore(now.minus(WITHOUT_ERRORS));
+        errorAt = now;
+        return first;
     }
 
     Instant servedAt() {

@@ -44,6 +44,8 @@ record Way(
         SHIELDED,
         /** No request may be sent to this node's container, so its visitors are all the evidence. */
         NEVER_ASKED,
+        /** The user has named the page, so it is probed even if it answers 401. */
+        NAMED_PAGE,
         /** The way ends at a container of this node that the peers use too, so they are told of a failure. */
         OWN_CONTAINER
     }
@@ -128,6 +130,14 @@ record Way(
     /** Returns the request that goes round what shields the container. */
     Optional<OwnVisit> atContainer() {
         return application.containers().stream().findFirst().filter(_ -> is(Trait.SHIELDED) && !isIdle());
+    }
+
+    boolean reachesApplication(OwnVisit request) {
+        return request.isDirect() || !is(Trait.SHIELDED);
+    }
+
+    boolean isProbedAtRest() {
+        return !application.name().isEmpty();
     }
 
     boolean isFrontPage(OwnVisit request) {

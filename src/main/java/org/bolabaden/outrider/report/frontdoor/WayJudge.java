@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says what the record of one way shows at one moment, and notes in {@link WorkedRequests} what that proves.
  *
- * <p>The way has failed if a request that has worked keeps failing and no visitors are served. If only one of the two fails, it has errors.
+ * <p>The way has failed if a request that has worked keeps failing, whatever other paths answer. If only clients fail, it has errors.
  * Where no request reaches the application, its visitors decide alone. Only an answer ends a failure.
  *
  * @param shown the evidence so far
@@ -29,13 +29,12 @@ record WayJudge(
         WayEvidence shown,
         Instant changed,
         Instant now) {
-    // A failure counts after this time, in which the checks and the finders can give the better cause.
-    static final Duration LASTING = Duration.ofSeconds(5);
-    // A failure that no visitor has met may be a nightly job's, or a disk's that spins up.
-    private static final Duration LASTING_UNMET = Duration.ofSeconds(20);
-    // Visitors who were served speak against a failure for this long.
+    static final Duration LASTING = WayEvidence.CONFIRMATION;
+    // A client's timeout and the probe's own lie within this time.
+    private static final Duration ONE_HANG = Duration.ofSeconds(20);
+    // Visitors who were served speak against a request that has never worked for this long.
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
-    // One crawler's robots.txt ends no outage, and one client's failure makes none.
+    // One client's failure makes no outage.
     static final int SOME = 3;
     // The other nodes' first requests look like visitors here.
     private static final int MANY = 15;
@@ -69,7 +68,8 @@ record WayJudge(
                     && failure.answer().isServerError()
                     && !(way.is(Trait.UNSURE) && way.proxy().equals(Facts.TRAEFIK));
         }
-        if (way.is(Trait.NEVER_ASKED)) {
+        if (way.is(Trait.NEVER_ASKED)
+                || (way.isProbedAtRest() && !requests.unauthorized().allows(Round.DOUBT))) {
             return errors.filter(VisitorErrors::answered).isPresent();
         }
         return way.isPort()
@@ -83,18 +83,14 @@ record WayJudge(
     }
 
     WayEvidence ofFailure(Failure failing) {
-        if (servesVisitors(failing, SOME)) {
+        if (way.isPort() && servesVisitors(failing, SOME)) {
             return failing.evidence(way, Result.ERRORS);
         }
         if (!failing.real()) {
             return failing.evidence(way, Result.UNVERIFIED);
         }
-        boolean met = visitors.keepFailing(SOME, now);
-        boolean unmet = (requests.round() == Round.REST && !met) || visitors.wereServedAfter(failing.first());
-        if (shown.result() == Result.FAILED
-                || worked.wasDown()
-                || failing.hasLasted(unmet ? LASTING_UNMET : LASTING)
-                || hangsForAll(failing)) {
+
+        if (shown.result() == Result.FAILED || worked.wasDown() || failing.hasLasted(LASTING) || hangsForAll(failing)) {
             worked.down(true);
             return failing.evidence(way, Result.FAILED);
         }
@@ -104,8 +100,8 @@ record WayJudge(
     /** A visitor who has given up has waited long already, so one more request without an answer is enough. */
     private boolean hangsForAll(Failure failing) {
         return failing.answer().kind() == Kind.SILENT
-                && visitors.failedWithin(LASTING_UNMET, now)
-                && visitors.servedAt().isBefore(now.minus(LASTING_UNMET));
+                && visitors.failedWithin(ONE_HANG, now)
+                && visitors.servedAt().isBefore(now.minus(ONE_HANG));
     }
 
     /** HAProxy's counters take all but errors for served, so they say nothing against other failures. Traefik's count the checks of a route. */

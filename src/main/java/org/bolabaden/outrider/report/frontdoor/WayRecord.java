@@ -34,6 +34,7 @@ final class WayRecord {
     private Instant graceEnd = Instant.MIN;
     // When the proxy last counted errors that are explained: an own request's, or those of a time without a backend.
     private Instant explainedAt = Instant.MIN;
+    private Instant recoveredAt = Instant.MIN;
     private boolean reached;
     private boolean pageless;
     private Optional<VisitorErrors> errors = Optional.empty();
@@ -62,6 +63,10 @@ final class WayRecord {
 
     Instant answeredAt() {
         return requests.answeredAt();
+    }
+
+    Instant recoveredAt() {
+        return recoveredAt;
     }
 
     /** Takes the way as it is now. A failure stands until a request shows its end. */
@@ -106,16 +111,22 @@ final class WayRecord {
         Optional<OwnVisit> atProxy =
                 way.is(Trait.HAND_WRITTEN) ? worked.atProxy().or(way::visit) : way.visit();
         boolean throughLogin = !way.is(Trait.SHIELDED) || failure != null || requests.mayAskLogin(now);
-        return way.isIdle() ? List.of() : reason.requests(way, atProxy, throughLogin);
+        if (way.isIdle()) {
+            return List.of();
+        }
+        return failure != null || requests.unauthorized().allows(reason)
+                ? reason.requests(way, atProxy, throughLogin)
+                : Round.REST.requests(way, atProxy, false).stream()
+                        .filter(visit -> !way.reachesApplication(visit))
+                        .toList();
     }
 
-    /** Returns true if the way has a request that has worked, and has shown no sign of life since that time. */
+    /** Returns true if the way has a request that has worked, and has not been probed since that time. */
     boolean isQuietSince(Instant time) {
         return good != null
                 && !pageless
                 && !requests.areOpen()
                 && !answeredAt().isAfter(time)
-                && !visitors.servedAt().isAfter(time)
                 && !requestsOf(Round.REST, time).isEmpty();
     }
 
@@ -142,6 +153,9 @@ final class WayRecord {
         }
         if (!way.isPort()) {
             visitors.count(grown, now);
+        }
+        if (visitors.noteFirstError(grown, now) && way.isProbedAtRest() && isQuietSince(now)) {
+            repeat(now);
         }
         if (failure == null) {
             if (grown.failed() * 3 > grown.served()) {
@@ -213,6 +227,7 @@ final class WayRecord {
     private void take(OwnVisit visit, VisitAnswer received, Instant now) {
         explainedAt = received.isGood() || visit.isDirect() ? explainedAt : now;
         VisitAnswer answer = worked.weigh(way, visit, received);
+        requests.countUnauthorized(way, visit, answer);
         if (way.isFrontPage(visit) ? answer.isServerError() : !answer.isGood()) {
             fail(visit, answer, now);
         } else {
@@ -224,8 +239,8 @@ final class WayRecord {
         boolean answered = answer.kind() == Kind.ANSWERED;
         if (!way.isFrontPage(visit)) {
             good = answered || good == null ? new WayJudge.Exchange(visit, answer) : good;
-            reached = (visit.isDirect() || !way.is(Trait.SHIELDED)) ? answered : reached;
-            requests.landed(visit, answer);
+            reached = way.reachesApplication(visit) ? answered : reached;
+
             if (answered && !way.is(Trait.HAND_WRITTEN)) {
                 worked.add(visit, answer);
             }
@@ -238,6 +253,7 @@ final class WayRecord {
             visitors.forgetFailures();
             errors = Optional.empty();
         }
+        recoveredAt = worked.wasDown() ? now : recoveredAt;
         worked.down(false);
         failure = null;
         pageless = false;

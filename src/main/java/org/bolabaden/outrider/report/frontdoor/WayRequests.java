@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.frontdoor.VisitAnswer.Kind;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +15,7 @@ final class WayRequests {
     private static final Duration BETWEEN_LOGINS = Duration.ofMinutes(1);
 
     private final Deque<OwnVisit> unsent = new ArrayDeque<>();
-    // Where each request's redirects have led. Asking there spares the application all but one request.
-    private final Map<OwnVisit, OwnVisit> landings = new HashMap<>();
+    private UnauthorizedProbes unauthorized = UnauthorizedProbes.NONE;
     private Round round = Round.CHANGE;
     private Instant due = Instant.MAX;
     private Instant answeredAt = Instant.MIN;
@@ -55,7 +52,6 @@ final class WayRequests {
     /** Drops the rest of the round, so that the next request is its first again. */
     void startOver() {
         unsent.clear();
-        landings.clear();
     }
 
     /** Starts over, and ignores the answer to the request that is under way. */
@@ -64,8 +60,12 @@ final class WayRequests {
         startOver();
     }
 
-    void landed(OwnVisit visit, VisitAnswer answer) {
-        answer.followed().forEach(page -> landings.put(visit, page));
+    UnauthorizedProbes unauthorized() {
+        return unauthorized;
+    }
+
+    void countUnauthorized(Way way, OwnVisit visit, VisitAnswer answer) {
+        unauthorized = unauthorized.after(way, visit, answer);
     }
 
     boolean mayAskLogin(Instant now) {
@@ -97,8 +97,7 @@ final class WayRequests {
             unsent.addAll(ofRound);
         }
         underWay = unsent.poll();
-        return Optional.ofNullable(underWay)
-                .map(visit -> round == Round.REST ? landings.getOrDefault(visit, visit) : visit);
+        return Optional.ofNullable(underWay);
     }
 
     /** Returns the request that is under way, unless the way has changed since it was sent. */

@@ -13,8 +13,12 @@ import org.bolabaden.outrider.report.frontdoor.Way.Trait;
  */
 final class WorkedRequests {
     private static final int NOT_FOUND = 404;
+    // A new login and a rate limit refuse the probe, and not the clients.
+    private static final Set<Integer> NO_OUTAGE = Set.of(401, 429);
 
     private final Set<String> pages = new HashSet<>();
+    // The pages whose last answer that counted was no error.
+    private final Set<String> served = new HashSet<>();
     private Optional<OwnVisit> atProxy = Optional.empty();
     private boolean atContainer;
     private boolean wasDown;
@@ -27,6 +31,11 @@ final class WorkedRequests {
         }
         if (answer.status() != NOT_FOUND) {
             pages.add(page(visit));
+        }
+        if (answer.status() < 400) {
+            served.add(page(visit));
+        } else {
+            served.remove(page(visit));
         }
     }
 
@@ -45,6 +54,7 @@ final class WorkedRequests {
 
     void forget() {
         pages.clear();
+        served.clear();
         atProxy = Optional.empty();
         atContainer = false;
         wasDown = false;
@@ -75,11 +85,24 @@ final class WorkedRequests {
         if (way.is(Trait.DIRECT) && !answer.isGood() && answer.kind() != Kind.REFUSED) {
             return VisitAnswer.without(Kind.NOT_SENT, answer.words());
         }
+        if (isNewRefusal(way, visit, answer)) {
+            return answer.doubted();
+        }
         return answer.status() == NOT_FOUND
                         && (pages.contains(page(visit))
                                 || (!visit.terms().awake().isEmpty() && !atContainer))
                 ? answer.doubted()
                 : answer;
+    }
+
+    /** Only the container's node knows that a 403 is the application's own, and not that of a new allowlist. */
+    private boolean isNewRefusal(Way way, OwnVisit visit, VisitAnswer answer) {
+        return answer.kind() == Kind.ANSWERED
+                && answer.status() >= 400
+                && !NO_OUTAGE.contains(answer.status())
+                && way.isProbedAtRest()
+                && way.reachesApplication(visit)
+                && served.contains(page(visit));
     }
 
     /** Returns true if the answer is one that the way's visitors get too. */

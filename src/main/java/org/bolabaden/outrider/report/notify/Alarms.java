@@ -25,6 +25,8 @@ import org.bolabaden.outrider.support.observe.AlarmType;
  */
 public final class Alarms {
     private final Verdict verdict;
+    private final Predicate<String> muted;
+    private final Set<String> crashed;
     private final Map<NoticeKey, Alarm> raised = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
@@ -33,9 +35,20 @@ public final class Alarms {
     // Otherwise an unknown service passes its checks, and only its proxy cannot be read.
     private final boolean blind;
 
-    /** @param muted tells whether a drain, a maintenance window or a dependency mutes a service */
-    public Alarms(Verdict verdict, Predicate<String> muted) {
+    Alarms(Verdict verdict, Predicate<String> muted) {
+        this(verdict, muted, Set.of());
+    }
+
+    /**
+     * Finds the alarms of a verdict.
+     *
+     * @param muted tells whether a drain, a maintenance window or a dependency mutes a service
+     * @param crashed the services of which a container has crashed, and does not run now
+     */
+    public Alarms(Verdict verdict, Predicate<String> muted, Set<String> crashed) {
         this.verdict = verdict;
+        this.muted = muted;
+        this.crashed = crashed;
         this.blind = verdict.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.ISOLATION
                         || (NotReadyCauses.includes(cause) && cause.condition() == Condition.UNKNOWN));
@@ -92,6 +105,22 @@ public final class Alarms {
         raised.putIfAbsent(alarm.key(), alarm);
     }
 
+    /** Returns the alarms for a receiver with a delay, to which a site that is updating is down like any other. */
+    Alarms withUpdates() {
+        return new Alarms(
+                verdict.with(cause -> cause.kind() == CauseKind.UPDATING
+                        ? cause.as(Condition.DOWN, List.of(cause.subject()))
+                        : cause),
+                muted,
+                crashed);
+    }
+
+    boolean isCrash(Alarm alarm) {
+        CauseKind kind = alarm.cause().kind();
+        return (kind == CauseKind.GONE || kind == CauseKind.CRASHED)
+                && crashed.contains(alarm.cause().subject());
+    }
+
     boolean isDrained(String node) {
         return verdict.nodes().get(node) == Condition.PLANNED;
     }
@@ -104,7 +133,7 @@ public final class Alarms {
         return verdict.grace();
     }
 
-    /** Returns how long the verdict must have had the alarm before any receiver is told. */
+    /** Returns how long the verdict must have had the alarm before a receiver without a delay is told. */
     Duration patience(Alarm alarm) {
         return grace().covers(alarm.cause()) ? UpdateGrace.LONGEST : alarm.patience();
     }

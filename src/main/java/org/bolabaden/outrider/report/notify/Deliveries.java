@@ -121,7 +121,7 @@ final class Deliveries {
     }
 
     /** Returns the problems that are over here, and whose all-clear has to wait. */
-    Set<NoticeKey> unfinished(Map<NoticeKey, Notice> notices, Instant now) {
+    Set<NoticeKey> unfinished(Map<NoticeKey, Notice> notices, AlertDelay delay, Instant now) {
         Set<String> incidents = Stream.concat(
                         report(notices, now).stream(), heard.keySet().stream().flatMap(this::uncleared))
                 .filter(one -> one.phase() == Phase.OPEN)
@@ -132,7 +132,8 @@ final class Deliveries {
             Delivered own = known.get(key);
             if (own != null
                     && (uncleared(own.problem()).anyMatch(one -> one.phase() == Phase.OPEN)
-                            || (incidents.contains(own.incident()) && isWithin(FOR_THE_REST, end.at(), now)))) {
+                            || (incidents.contains(own.incident())
+                                    && isWithin(FOR_THE_REST.plus(delay.untilRecovery()), end.at(), now)))) {
                 waiting.add(key);
             }
         }));

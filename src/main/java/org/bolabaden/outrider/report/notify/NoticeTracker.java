@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
  *
  * <ul>
+ *   <li>A problem and its end first wait for the receiver's {@link AlertDelay}.
  *   <li>The first item starts a wait of {@code group_for}, and items that arrive meanwhile join the same message.
  *   <li>A fault is reported once, and its end only if the fault was. A fault that ends before it is reported gets
  *       no message, only a line in the next one within an hour. The third time, it does cause a message.
@@ -47,7 +49,7 @@ public final class NoticeTracker {
     private final Map<NoticeKey, Notice> notices = new LinkedHashMap<>();
     private final PastEvents past = new PastEvents();
     private final WaitingAlarms waiting = new WaitingAlarms();
-    private final WaitingEvents ofUpdates = new WaitingEvents();
+    private final WaitingEvents waitingEvents = new WaitingEvents();
     private Deliveries deliveries;
     private Set<NoticeKey> unfinished = Set.of();
     private ReceiverRules rules;
@@ -72,13 +74,10 @@ public final class NoticeTracker {
         if (!rules.concerns(event)) {
             return;
         }
-        ofUpdates.endBy(event);
+        waitingEvents.endBy(event);
         switch (NoticeKey.role(event)) {
             case OPENS -> {
-                // A receiver that names its events gets them as they come.
-                if (!rules.selection().events().isEmpty()
-                        || notices.containsKey(NoticeKey.of(event))
-                        || !ofUpdates.holds(event, at)) {
+                if (notices.containsKey(NoticeKey.of(event)) || !waitingEvents.holds(event, rules, at)) {
                     opens(event, at);
                 }
             }
@@ -98,16 +97,18 @@ public final class NoticeTracker {
      *
      * @return when to do so again even if the verdict has not changed
      */
-    public Optional<Instant> judged(Alarms alarms, Instant now) {
-        if (alarms.isDrained(node) && rules.selection().events().isEmpty()) {
-            dropUntold(notice -> OF_A_REBOOT.contains(notice.event().name()));
-        }
-        waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), now)
-                .forEach(this::raise);
-        ofUpdates.lasting(alarms.grace(), now).stream()
+    public Optional<Instant> judged(Alarms verdict, Instant now) {
+        AlertDelay delay = rules.delay();
+        Alarms alarms = delay.isSet() ? verdict.withUpdates() : verdict;
+        waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), delay, now)
+                .forEach(seen -> raise(seen, now));
+        waitingEvents.lasting(alarms.grace(), delay, now).stream()
                 .filter(notice ->
                         notice.event().service().filter(alarms::isPlanned).isEmpty())
                 .forEach(notice -> opens(notice.event(), notice.since()));
+        if (alarms.isDrained(node) && rules.selection().events().isEmpty()) {
+            dropUntold(notice -> OF_A_REBOOT.contains(notice.event().name()));
+        }
         waiting.notFoundAgain(this::wasTold, now).stream()
                 .filter(alarm -> rules.isTold(alarm.asEvent()) && !rules.isOwnFailure(alarm))
                 .forEach(alarm -> notices.put(
@@ -115,17 +116,31 @@ public final class NoticeTracker {
                         Notice.open(alarm.asEvent(), alarm.cause().since())
                                 .of(alarm)
                                 .toldAt(now)));
+        followEnds(alarms, now);
+        waitFrom(now);
+        return Stream.concat(waiting.nextReady(alarms, delay, now).stream(), waitingEvents.ends(delay))
+                .min(Instant::compareTo);
+    }
+
+    private void followEnds(Alarms alarms, Instant now) {
+        Map<NoticeKey, Notice.End> shown = new HashMap<>();
+        notices.forEach((key, notice) -> notice.alarm()
+                .filter(_ -> !alarms.raised().containsKey(key))
+                .flatMap(alarm -> alarms.endOf(alarm, now))
+                .ifPresent(end -> shown.put(key, end)));
+        Map<NoticeKey, Notice.End> held = waiting.lastingEnds(shown, rules.delay(), now);
         for (Notice notice : List.copyOf(notices.values())) {
             notice.alarm().ifPresent(alarm -> {
-                if (!alarms.raised().containsKey(alarm.key())) {
-                    ends(alarm, notice, alarms.endOf(alarm, now));
+                Optional<Notice.End> end = Optional.ofNullable(held.get(alarm.key()));
+                boolean goesOn =
+                        rules.delay().isSet() ? end.isEmpty() : alarms.raised().containsKey(alarm.key());
+                if (!goesOn) {
+                    ends(alarm, notice, end);
                 } else if (notice.isOver()) {
                     notices.put(alarm.key(), notice.goesOn(notice.event()));
                 }
             });
         }
-        waitFrom(now);
-        return Stream.concat(waiting.nextReady(now).stream(), ofUpdates.ends()).min(Instant::compareTo);
     }
 
     /** The message that this node's proxy is down has said that its visitors get nothing. */
@@ -152,7 +167,7 @@ public final class NoticeTracker {
                         .ifPresentOrElse(next -> notices.put(key, next), () -> notices.remove(key)));
         past.drop(deliveries::hasNews);
         dropUntold(notice -> notice.alarm().filter(this::isKnownSymptom).isPresent());
-        unfinished = rules.readByPeople() ? deliveries.unfinished(notices, now) : Set.of();
+        unfinished = rules.readByPeople() ? deliveries.unfinished(notices, rules.delay(), now) : Set.of();
         waitFrom(now);
     }
 
@@ -181,10 +196,17 @@ public final class NoticeTracker {
 
     /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
     public void resume(List<Cause> open, Instant now) {
-        waiting.inherit(open, now);
+        // The receiver has not been told of a problem that is younger than its delay.
+        Instant told = now.minus(rules.delay().untilAlert());
+        waiting.inherit(
+                open.stream()
+                        .filter(cause ->
+                                !rules.delay().isSet() || !cause.since().isAfter(told))
+                        .toList(),
+                now);
     }
 
-    private void raise(WaitingAlarms.Seen seen) {
+    private void raise(WaitingAlarm seen, Instant now) {
         Alarm alarm = seen.alarm();
         Notice known = notices.get(alarm.key());
         Event event = alarm.asEvent();
@@ -193,7 +215,7 @@ public final class NoticeTracker {
         } else if (rules.isTold(event)) {
             notices.put(alarm.key(), Notice.open(event, seen.since()).of(alarm));
             // The alarm's own wait counts as grouping, but not as a delay of the message.
-            Instant since = later(seen.since(), seen.ready().minus(alarm.patience()));
+            Instant since = later(seen.since(), now.minus(alarm.patience()));
             waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));
         }
     }
@@ -245,7 +267,7 @@ public final class NoticeTracker {
     public void retain(Predicate<Listed> listed, Instant at) {
         Predicate<NoticeKey> unlisted =
                 subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend()));
-        ofUpdates.drop(unlisted);
+        waitingEvents.drop(unlisted);
         List<NoticeKey> gone = notices.entrySet().stream()
                 .filter(one -> one.getValue().alarm().isEmpty())
                 .map(Map.Entry::getKey)

@@ -52,6 +52,10 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
                 && selection.services().isEmpty();
     }
 
+    AlertDelay delay() {
+        return new AlertDelay(pace.alertAfter());
+    }
+
     boolean isOwnFailure(Alarm alarm) {
         return alarm.cause().kind() == CauseKind.RECEIVER
                 && alarm.cause().subject().equals(receiver);

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
- * Keeps from a receiver the events that an update of containers causes, until their problem has outlasted the {@link UpdateGrace}. One that
- * ends sooner leaves no trace, however often that happens. If no copy serves, they wait only as long as an alarm does. Not thread-safe.
+ * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends sooner leaves no
+ * trace. Without a delay only the events of containers wait: for the {@link UpdateGrace}, or else as long as an alarm does. Not thread-safe.
  */
 final class WaitingEvents {
     private static final Set<String> OF_AN_UPDATE = Set.of(
@@ -29,9 +29,12 @@ final class WaitingEvents {
     private UpdateGrace grace = UpdateGrace.NONE;
 
     /** Returns true if the event, which opens a problem, has to wait. */
-    boolean holds(Event event, Instant at) {
-        if (!OF_AN_UPDATE.contains(event.name())
-                || event.service().filter(grace.containers()::contains).isEmpty()) {
+    boolean holds(Event event, ReceiverRules rules, Instant at) {
+        boolean ofUpdate = rules.selection().events().isEmpty()
+                && OF_AN_UPDATE.contains(event.name())
+                && (isUpdating(event)
+                        || event.service().filter(grace.containers()::contains).isPresent());
+        if (!rules.delay().isSet() && !ofUpdate) {
             return false;
         }
         waiting.merge(NoticeKey.of(event), Notice.open(event, at), (known, _) -> known.goesOn(event));
@@ -44,7 +47,7 @@ final class WaitingEvents {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
         } else if (NoticeKey.role(event) == EventRole.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (NoticeKey.role(event) == EventRole.CLOSES) {
+        } else if (NoticeKey.role(event) == EventRole.CLOSES || NoticeKey.role(event) == EventRole.CLOSES_WITH_NEWS) {
             waiting.remove(NoticeKey.of(event));
         }
     }
@@ -58,23 +61,29 @@ final class WaitingEvents {
     }
 
     /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
-    List<Notice> lasting(UpdateGrace present, Instant now) {
+    List<Notice> lasting(UpdateGrace present, AlertDelay delay, Instant now) {
         grace = present;
         List<Notice> due = waiting.values().stream()
-                .filter(notice -> !ready(notice).isAfter(now) || notice.since().isAfter(now))
+                .filter(notice ->
+                        !ready(notice, delay).isAfter(now) || notice.since().isAfter(now))
                 .toList();
         due.forEach(notice -> waiting.remove(NoticeKey.of(notice.event())));
         return due;
     }
 
-    private Instant ready(Notice notice) {
-        boolean served =
-                notice.event().service().filter(grace.served()::contains).isPresent();
-        return notice.since().plus(served ? UpdateGrace.LONGEST : Alarm.PATIENCE);
+    private Instant ready(Notice notice, AlertDelay delay) {
+        if (delay.isSet()) {
+            return notice.since().plus(delay.untilAlert());
+        }
+        return notice.since().plus(isUpdating(notice.event()) ? UpdateGrace.LONGEST : Alarm.PATIENCE);
+    }
+
+    private boolean isUpdating(Event event) {
+        return event.service().filter(grace.updating()::contains).isPresent();
     }
 
     /** Returns when each wait ends. */
-    Stream<Instant> ends() {
-        return waiting.values().stream().map(this::ready);
+    Stream<Instant> ends(AlertDelay delay) {
+        return waiting.values().stream().map(notice -> ready(notice, delay));
     }
 }

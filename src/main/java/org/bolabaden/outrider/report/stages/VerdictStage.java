@@ -2,7 +2,9 @@ package org.bolabaden.outrider.report.stages;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.report.verdict.AnnouncedUpdates;
+import org.bolabaden.outrider.report.verdict.ContainerAdvice;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.NodeState;
@@ -115,7 +119,26 @@ public final class VerdictStage implements Stage {
         Verdict present = Verdict.of(state, updates.excused(state.now()));
         updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
-        return new JudgedState(state, published.publish(all.history().dated(loops.addedTo(present))));
+        Verdict advised = loops.addedTo(present).with(advice(all)::addedTo);
+        return new JudgedState(state, published.publish(all.history().dated(advised)));
+    }
+
+    private static ContainerAdvice advice(Stages all) {
+        Map<NodeName, ContainerAdvice.OfNode> nodes = new HashMap<>();
+        Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
+        all.peers()
+                .fleet()
+                .members()
+                .forEach(peer -> peer.view()
+                        .ifPresent(view -> nodes.put(
+                                peer.node(),
+                                new ContainerAdvice.OfNode(view.runs(), reports.getOrDefault(peer.node(), Set.of())))));
+        nodes.put(
+                all.services().nameOf(all.settings().node()),
+                new ContainerAdvice.OfNode(
+                        all.discovery().view().serviceContainers(),
+                        all.discovery().healthyRoutes().routes()));
+        return new ContainerAdvice(nodes);
     }
 
     @Override

@@ -44,7 +44,11 @@ final class NodeJudge {
         this.nodes = ofNodes.conditions();
         this.checked = new LinkedHashMap<>(services.conditions());
         // A name that is wanted and has not even become a service is down too.
-        Stream.concat(ofSteps.stream(), facts.noted().stream().filter(cause -> cause.kind() == CauseKind.SECOND_COPY))
+        Stream.concat(
+                        ofSteps.stream(),
+                        facts.noted().stream()
+                                .filter(cause -> cause.kind() == CauseKind.SECOND_COPY
+                                        || (cause.kind() == CauseKind.GONE && !steps.replaces(cause))))
                 .forEach(cause -> cause.down().forEach(name -> checked.putIfAbsent(name, Condition.DOWN)));
         this.found = Stream.of(
                         ofNodes.causes(),
@@ -93,8 +97,7 @@ final class NodeJudge {
                 unverified.names(),
                 unverified.pending(),
                 UpdateGrace.NONE);
-        return verdict.allowing(
-                UpdateGrace.of(facts, verdict, names.containers()).with(names.updating(), verdict));
+        return verdict.allowing(UpdateGrace.of(facts, verdict, names.containers(), names.updating()));
     }
 
     private void judgeNames() {

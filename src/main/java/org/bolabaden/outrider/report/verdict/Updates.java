@@ -42,8 +42,8 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
             return next.equals(note) ? this : new Update(next, now, out, out ? turned : now, false);
         }
 
-        Update seen(boolean isOut, boolean broken, Instant now) {
-            boolean served = !out && !isOut && hasLasted(turned, SERVED, now);
+        Update seen(boolean isOut, boolean copyFails, boolean broken, Instant now) {
+            boolean served = !out && !isOut && !copyFails && hasLasted(turned, SERVED, now);
             boolean done =
                     note.step() == UpdateStep.STARTED && (served || (broken && hasLasted(since, OWN_ERRORS, now)));
             return new Update(note, since, isOut, isOut == out ? turned : now, over || done);
@@ -83,7 +83,8 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
     /** Returns the state after a verdict. */
     public Updates after(Verdict verdict, Instant now) {
         Map<String, Update> next = new HashMap<>(running);
-        next.replaceAll((name, update) -> update.seen(isOut(name, verdict), isBroken(name, verdict), now));
+        next.replaceAll((name, update) -> update.seen(
+                isOut(name, verdict), verdict.services().get(name) == Condition.TROUBLE, isBroken(name, verdict), now));
         Map<String, Instant> stillDown = new HashMap<>(down);
         stillDown
                 .keySet()

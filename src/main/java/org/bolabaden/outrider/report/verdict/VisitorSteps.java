@@ -128,7 +128,7 @@ public final class VisitorSteps {
                                 && cause.subject().equals(to.service().name().value())))
                 .findFirst()
                 .filter(cause -> faults.stream()
-                        .noneMatch(fault -> cause.next().equals(fault.fault().next()))));
+                        .noneMatch(fault -> cause.next().endsWith(fault.fault().next()))));
     }
 
     private VisitorStep stepOf(Cause cause) {

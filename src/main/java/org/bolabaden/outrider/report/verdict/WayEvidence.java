@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.verdict;
 
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
@@ -28,6 +29,9 @@ public record WayEvidence(
 
     /** The kind of the faults that a failed request makes. */
     public static final String KIND = "visit";
+
+    /** How long probes must fail before that counts. Meanwhile the health checks and the finders can give the better cause. */
+    public static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
     /** What the evidence shows, from the worst to the best. */
     public enum Result {

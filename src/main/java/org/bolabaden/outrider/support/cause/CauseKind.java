@@ -106,6 +106,8 @@ public enum CauseKind implements Worded {
     LASTING_SESSIONS,
     /** A pool of Redis servers has a replica. */
     REPLICA(Trait.MEASURED, Trait.FAILS_CLIENTS),
+    /** A Redis primary refuses writes. */
+    WRITES_REFUSED(Trait.MEASURED),
     /** Sentinel could not fail over. */
     FAILOVER,
     /** A Redis primary has restarted empty. */

@@ -20,4 +20,9 @@ public final class Version {
             return "unknown";
         }
     }
+
+    /** Returns the User-Agent of probes and health checks. Statistics and bot filters go by the words in parentheses. */
+    public static String userAgent() {
+        return "outrider/" + number() + " (monitor; bot)";
+    }
 }

@@ -1,43 +1,66 @@
 package org.bolabaden.outrider.damage.sites;
 
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.acceptance.NginxConfiguration;
 
 /** How a site's only container fails, and how its owner mends it. */
 enum Breakdown {
-    CRASH(Copy::crash, copy -> copy.start(0)),
-    CRASH_UNDER_RM(
-            copy -> {
-                copy.crash();
-                copy.remove();
-            },
-            copy -> copy.start(0)),
-    PORT_CLOSED(Copy::killProgram, Copy::startProgram),
-    FROZEN(copy -> copy.signal("STOP"), copy -> copy.signal("CONT")),
-    DATABASE_LOST(copy -> copy.setFile("broken", true), copy -> copy.setFile("broken", false)),
-    STOPPED_AND_FORGOTTEN(Copy::stop, copy -> copy.start(0)),
-    BROKEN_RELEASE(copy -> release(copy, true), copy -> release(copy, false));
+    ERROR_PAGE,
+    STOPPED,
+    PORT_CLOSED,
+    FROZEN,
+    BROKEN_RELEASE,
+    CRASH,
+    CRASH_UNDER_RM;
 
-    final Consumer<Copy> begin;
-    final Consumer<Copy> mend;
+    static final List<Integer> STATUSES = List.of(400, 403, 404, 500, 502, 503, 504);
+    static final String STATIC_FILE = "/style.css";
 
-    Breakdown(Consumer<Copy> begin, Consumer<Copy> mend) {
-        this.begin = begin;
-        this.mend = mend;
+    boolean isCrash() {
+        return this == CRASH || this == CRASH_UNDER_RM;
     }
 
-    private static void release(Copy copy, boolean broken) {
+    void begin(Copy copy, int status) {
+        switch (this) {
+            case ERROR_PAGE -> copy.answer(status);
+            case STOPPED -> copy.stop();
+            case PORT_CLOSED -> copy.killProgram();
+            case FROZEN -> copy.signal("STOP");
+            case BROKEN_RELEASE -> release(copy, status);
+            case CRASH -> copy.crash();
+            case CRASH_UNDER_RM -> {
+                copy.crash();
+                copy.remove();
+            }
+        }
+    }
+
+    void end(Copy copy) {
+        switch (this) {
+            case ERROR_PAGE -> copy.answer(200);
+            case PORT_CLOSED -> copy.startProgram();
+            case FROZEN -> copy.signal("CONT");
+            case BROKEN_RELEASE -> release(copy, 200);
+            case STOPPED, CRASH, CRASH_UNDER_RM -> copy.start(0);
+        }
+    }
+
+    private static void release(Copy copy, int status) {
         copy.stop();
         copy.remove();
-        copy.setFile("broken", broken);
+        copy.answer(status);
         copy.start(0);
     }
 
-    /** Returns the script of an nginx whose page answers 500 while the file {@code broken} exists. Any other path redirects to the page. */
+    /** Returns the script of an nginx whose page follows {@link Copy#answer}. Its static file always works, and other paths redirect to the page. */
     static String nginx(String page) {
+        String errors = STATUSES.stream()
+                .map("if (-f $PWD/status-%d) { return %<d; }"::formatted)
+                .collect(Collectors.joining(" "));
         String server =
-                "listen $AT:8000; absolute_redirect off; location / { return 302 %s; } location = %1$s { if (-f $PWD/broken) { return 500; } return 200 page; }";
+                "listen $AT:8000; absolute_redirect off; location / { return 302 %1$s; } location = %1$s { %2$s return 200 page; } location = %3$s { return 200 file; }";
         return "echo \"%s\" >nginx.conf\nexec nginx -p $PWD/ -c nginx.conf -e error.log\n"
-                .formatted(NginxConfiguration.of(server.formatted(page)));
+                .formatted(NginxConfiguration.of(server.formatted(page, errors, STATIC_FILE)));
     }
 }

@@ -84,9 +84,13 @@ final class Copy {
         Pki.Programs.run(node.directory(), "kill", "-" + signal, Long.toString(program.pid()));
     }
 
-    /** Creates or removes a file in the application's directory. */
-    void setFile(String name, boolean exists) {
-        Pki.Programs.run(node.directory(), exists ? "touch" : "rm", "sites/" + container.name() + "/" + name);
+    /** Has the page of {@link Breakdown#nginx} answer with that status. */
+    void answer(int status) {
+        Pki.Programs.run(
+                node.directory(),
+                "sh",
+                "-c",
+                "cd sites/%s && rm -f status-* && touch status-%d".formatted(container.name(), status));
     }
 
     /** Asks the application itself, so that no proxy and no Outrider sees the request. */

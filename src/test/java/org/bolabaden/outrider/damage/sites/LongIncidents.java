@@ -26,7 +26,7 @@ class LongIncidents {
     @Test
     void eachIncidentIsOneMessageAndOneAllClear(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws IOException {
-        try (SiteFleet fleet = new SiteFleet(directory)) {
+        try (SiteFleet fleet = new SiteFleet(directory, 3, "0s")) {
             for (int number = 1; number <= 9; number++) {
                 fleet.add(
                         Visit.of(Sites.url("site" + number)),
@@ -40,6 +40,8 @@ class LongIncidents {
             incident(fleet, "HAProxy on alder is down", 1, alder.haproxy()::kill, alder.haproxy()::start);
             incident(fleet, "alder is down", 1, () -> fleet.switchOff(alder), () -> fleet.switchOn(alder));
 
+            // The earlier release has no delay, and does not know its key.
+            alder.outrider().set("notify", "[%s]".formatted(fleet.phone.receiver("error", "")));
             alder.outrider().program(ReleasedProgram.command(EARLIER_RELEASE)).restart();
             Time.until(() -> "alder is well", () -> Reports.headline(alder).startsWith("All is well"));
             Time.pass(30);

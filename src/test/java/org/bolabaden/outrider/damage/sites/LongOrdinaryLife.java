@@ -28,12 +28,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeded rounds in which nothing is broken. Those of different sites overlap, and the reboots come last. */
+/** Seeded rounds in which nothing is broken, or for less than 100 s. Those of different sites overlap, and the reboots come last. */
 class LongOrdinaryLife {
     private static final long SEED = Long.getLong("outrider.life.seed", 1);
-    private static final int ROUNDS = Integer.getInteger("outrider.life.rounds", 100);
+    private static final int ROUNDS = Integer.getInteger("outrider.life.rounds", 25);
     private static final int REBOOTS = Math.ceilDiv(ROUNDS, 50);
-    private static final int SECONDS_FOR_A_MESSAGE = 25;
+    private static final int SECONDS_BETWEEN_ROUNDS = 75;
     private static final Set<String> TAKING_OUT =
             Set.of("backend_down", "backend_held", "backend_ejected", "route_lost");
 
@@ -55,15 +55,22 @@ class LongOrdinaryLife {
     @Test
     void thePhoneStaysSilentAndNoSiteIsTakenOut(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws IOException {
-        try (SiteFleet fleet = new SiteFleet(directory)) {
+        try (SiteFleet fleet = new SiteFleet(directory, 3, "")) {
             add(fleet, "plain", Set.of());
             add(fleet, "guarded", Set.of(SiteFleet.Trait.PASSWORD, SiteFleet.Trait.HEALTH_CHECK));
             add(fleet, "twin", Set.of(SiteFleet.Trait.TWIN));
+            List<Breakdown> routine = Stream.of(Breakdown.values())
+                    .filter(kind -> !kind.isCrash())
+                    .toList();
+            List<Runnable> lanes = new ArrayList<>();
+            Stream.generate(() -> Interruption.draw(fleet, routine, 99, random))
+                    .limit(ROUNDS / 2)
+                    .forEach(round -> lanes.add(() -> interrupt(fleet, round)));
+            draw().forEach((site, rounds) -> lanes.add(() -> rounds.forEach(round -> live(fleet, site, round))));
             fleet.start(SEED);
             Instant began = Instant.now();
             try {
-                Time.together(
-                        draw().entrySet(), lane -> lane.getValue().forEach(round -> live(fleet, lane.getKey(), round)));
+                Time.together(lanes, Runnable::run);
                 random.ints(REBOOTS, 0, 3).forEach(number -> reboot(fleet, fleet.node(number), fleet.node(number + 1)));
             } finally {
                 Stream.of("error", "warn")
@@ -99,6 +106,11 @@ class LongOrdinaryLife {
         return lanes;
     }
 
+    private void interrupt(SiteFleet fleet, Interruption round) {
+        Outage outage = round.run(fleet);
+        absences.add(new Absence(round.site(), outage.began(), outage.ended().plusSeconds(10)));
+    }
+
     private void live(SiteFleet fleet, Site site, Round round) {
         Instant began = Instant.now();
         System.out.printf("%s round %d: %s of %s%n", began, round.number(), round.habit(), site.host());
@@ -106,7 +118,7 @@ class LongOrdinaryLife {
         if (round.habit() == Habit.UPDATE) {
             absences.add(new Absence(site, began, Instant.now()));
         }
-        Time.pass(SECONDS_FOR_A_MESSAGE);
+        Time.pass(SECONDS_BETWEEN_ROUNDS);
     }
 
     /** Follows docs/deploy.md#reboot-a-host, while each site has a visitor at another node. */
@@ -127,7 +139,7 @@ class LongOrdinaryLife {
         fleet.sites.stream()
                 .filter(site -> site.copies().stream().anyMatch(copy -> copy.node == node))
                 .forEach(site -> absences.add(new Absence(site, began, Instant.now())));
-        Time.pass(SECONDS_FOR_A_MESSAGE);
+        Time.pass(SECONDS_BETWEEN_ROUNDS);
     }
 
     private static void type(FleetNode node, String... command) {

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /**
  * A usual uptime monitor for one site: it asks every minute, rings after three failures in a row, and gives the all-clear at the next
- * success. It knows a page that works, and asks the containers themselves. Through a proxy it would be a visitor from whom Outrider learns.
+ * success. It knows a page that works, and requests it through the front door.
  */
 final class PlainMonitor implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -18,14 +19,14 @@ final class PlainMonitor implements AutoCloseable {
     private final Thread thread;
     private int failures;
 
-    PlainMonitor(Site site, int firstAfterSeconds) {
+    PlainMonitor(BooleanSupplier answers, int firstAfterSeconds) {
         thread = Thread.startVirtualThread(() -> {
             try {
                 for (Instant next = Instant.now().plusSeconds(firstAfterSeconds);
                         !Thread.interrupted();
                         next = next.plus(INTERVAL)) {
                     Thread.sleep(Duration.between(Instant.now(), next));
-                    record(site.answers());
+                    record(answers.getAsBoolean());
                 }
             } catch (InterruptedException closed) {
                 // The run is over.

@@ -16,8 +16,4 @@ record Site(Visit page, List<Copy> copies) {
     Visit at(String path) {
         return Visit.of("https://" + host() + path).loggedIn();
     }
-
-    boolean answers() {
-        return copies.stream().anyMatch(copy -> copy.status() == 200);
-    }
 }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.endtoend.rig.Container;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
@@ -23,7 +25,7 @@ import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 
-/** Three installed nodes with many sites. Each node sends to the manual's phone, and to a second one that gets warnings too. */
+/** Installed nodes with many sites. Each node sends to the manual's phone, and to a second one that gets warnings too. */
 final class SiteFleet implements AutoCloseable {
     private static final int SECONDS_BETWEEN_VISITS = 3;
 
@@ -31,6 +33,7 @@ final class SiteFleet implements AutoCloseable {
     final FleetPhone phone;
     final List<Site> sites = new ArrayList<>();
     final Map<Site, PlainMonitor> monitors = new HashMap<>();
+    private final Set<FleetNode> off = ConcurrentHashMap.newKeySet();
 
     enum Trait {
         PASSWORD,
@@ -38,14 +41,19 @@ final class SiteFleet implements AutoCloseable {
         TWIN
     }
 
-    SiteFleet(Path directory) throws IOException {
+    SiteFleet(Path directory, int nodes, String alertAfter) throws IOException {
         System.out.println("The logs are in " + directory);
-        fleet = new Fleet(directory, 3);
+        fleet = new Fleet(directory, nodes);
         phone = new FleetPhone(fleet.outsider("office"));
         fleet.install(new Installer());
         fleet.nodes()
                 .forEach(node -> node.outrider()
-                        .set("notify", "[%s, %s]".formatted(phone.receiver("error"), phone.receiver("warn"))));
+                        .set(
+                                "notify",
+                                "[%s, %s]"
+                                        .formatted(
+                                                phone.receiver("error", alertAfter),
+                                                phone.receiver("warn", alertAfter))));
     }
 
     /** Adds a site on the next node, and its twin on the node after that. */
@@ -96,9 +104,20 @@ final class SiteFleet implements AutoCloseable {
                                 .contains(
                                         Reports.overview(node).path("condition").asText())));
         Random random = new Random(seed);
-        sites.forEach(site -> monitors.put(site, new PlainMonitor(site, random.nextInt(60))));
+        sites.forEach(site ->
+                monitors.put(site, new PlainMonitor(frontDoor(site, node(random.nextInt(6))), random.nextInt(60))));
         Time.pass(30);
         System.out.println(Instant.now() + ": " + Reports.headline(node(0)));
+    }
+
+    /** A client tries the name's next address if a node takes no connection. */
+    private BooleanSupplier frontDoor(Site site, FleetNode entry) {
+        return () -> {
+            try (Visitor monitor = visitor()) {
+                FleetNode reached = off.contains(entry) ? node(fleet.nodes().indexOf(entry) + 1) : entry;
+                return monitor.ask(reached, site.page()).status() == 200;
+            }
+        };
     }
 
     void awaitServing(FleetNode node) {
@@ -140,6 +159,7 @@ final class SiteFleet implements AutoCloseable {
 
     /** Cuts the host's power. */
     void switchOff(FleetNode node) {
+        off.add(node);
         fleet.network().unplug(node.name());
         node.reboot();
         copiesOn(node).forEach(Copy::killProgram);
@@ -154,6 +174,7 @@ final class SiteFleet implements AutoCloseable {
         Time.until(
                 () -> node + " is ready",
                 () -> node.outrider().get("/health/ready").status() == 200);
+        off.remove(node);
     }
 
     @Override

@@ -48,10 +48,14 @@ public final class FleetPhone {
         });
     }
 
-    /** Returns an entry for {@code notify} whose name and topic are its level. A test has more incidents than the default limit allows. */
-    public String receiver(String level) {
-        return "{name: %s, ntfy: {url: 'http://%s:%d/%1$s'}, min_level: %1$s, most_per_hour: 1000}"
-                .formatted(level, address, PORT);
+    /**
+     * Returns an entry for {@code notify} whose name and topic are its level. A test has more incidents than the default limit allows.
+     *
+     * @param alertAfter empty for the default
+     */
+    public String receiver(String level, String alertAfter) {
+        return "{name: %s, ntfy: {url: 'http://%s:%d/%1$s'}, min_level: %1$s, %4$smost_per_hour: 1000}"
+                .formatted(level, address, PORT, alertAfter.isEmpty() ? "" : "alert_after: " + alertAfter + ", ");
     }
 
     public List<Received> since(Instant time, String level) {

@@ -26,6 +26,7 @@ public final class StandInDocker implements AutoCloseable {
     private final Set<String> stopped = new HashSet<>();
     private final Map<String, Integer> exitCodes = new HashMap<>();
     private final Set<String> outOfMemory = new HashSet<>();
+    private final Set<String> paused = new HashSet<>();
     private Optional<String> dictatedList = Optional.empty();
     private String version = "1.47";
 
@@ -105,6 +106,7 @@ public final class StandInDocker implements AutoCloseable {
     public synchronized void start(String name) {
         stopped.remove(name);
         outOfMemory.remove(name);
+        paused.remove(name);
         exitCodes.remove(name);
         announce(containers.get(name).event("start"));
     }
@@ -125,6 +127,12 @@ public final class StandInDocker implements AutoCloseable {
         stopped.add(name);
         exitCodes.put(name, code);
         announce(containers.get(name).event("die", Map.of("name", name, "exitCode", Integer.toString(code))));
+    }
+
+    /** Docker lists the container as paused. The server at its address is the test's to freeze. */
+    public synchronized void pause(String name) {
+        paused.add(name);
+        announce(containers.get(name).event("pause"));
     }
 
     /** Docker reports a new verdict of the container's health check. */
@@ -206,12 +214,16 @@ public final class StandInDocker implements AutoCloseable {
     private List<Map<String, Object>> list(boolean alsoStopped) {
         return containers.values().stream()
                 .filter(container -> alsoStopped || isRunning(container))
-                .map(container -> ended(
-                        container,
-                        container.listed(isRunning(container)),
-                        "Status",
-                        "Exited (%d) 1 second ago"::formatted))
+                .map(container -> ended(container, listed(container), "Status", "Exited (%d) 1 second ago"::formatted))
                 .toList();
+    }
+
+    private Map<String, Object> listed(Container container) {
+        Map<String, Object> entry = new HashMap<>(container.listed(isRunning(container)));
+        if (paused.contains(container.name())) {
+            entry.replace("State", "running", "paused");
+        }
+        return entry;
     }
 
     private Map<String, Object> ended(

@@ -66,8 +66,8 @@ class LoginsAndPhoneIT {
                 .set(
                         "notify",
                         "[{webhook: {url: 'http://127.0.0.1:%d/'}, min_level: error}, %s]"
-                                .formatted(PHONE_PORT, phone.receiver("error")));
-        birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error")));
+                                .formatted(PHONE_PORT, phone.receiver("error", "0s")));
+        birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error", "0s")));
         String own = "http://127.0.0.1:%d/strict".formatted(LOGIN_PORT);
         runBehind(alder, "photos", "login", own);
         runBehind(birch, "photos", "login", own);

@@ -8,14 +8,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
+import org.bolabaden.outrider.endtoend.rig.FleetPhone;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.endtoend.rig.LoginServer;
 import org.bolabaden.outrider.endtoend.rig.PassedSites;
@@ -35,6 +39,7 @@ class OwnRequestsIT {
     private static final Map<String, Integer> STATUS = new ConcurrentHashMap<>(Map.of("rpc", 501));
     private static final List<String> REQUESTS = new CopyOnWriteArrayList<>();
     private static final Map<String, WebServer> SERVERS = new HashMap<>();
+    private static final Semaphore AUTH_SERVER = new Semaphore(1);
 
     @TempDir
     static Path directory;
@@ -42,6 +47,7 @@ class OwnRequestsIT {
     private static Fleet fleet;
     private static FleetNode alder;
     private static FleetNode birch;
+    private static FleetPhone phone;
 
     @BeforeAll
     static void start() throws IOException {
@@ -63,16 +69,36 @@ class OwnRequestsIT {
         run("hook", GoneSitesIT.rule("hook") + " && Path(`/deploy`)");
         run("shy", "outrider.check=off");
         run("api", "outrider.check=/health");
+        Stream.of("git", "runner").forEach(site -> run(site, "com.docker.compose.project=git"));
+        run("worker");
+        runBehindAuthServer("photos");
+        phone = new FleetPhone(birch);
+        birch.outrider().set("notify", "[%s]".formatted(phone.receiver("error", "25s")));
         fleet.start();
         fleet.nodes()
                 .forEach(node -> eventually(() -> assertThat(Reports.headline(node))
                         .as(() -> Reports.overview(node).toString())
                         .isEqualTo("All checks pass; rpc.example.org is not verified")));
         Stream.of("forum", "admin", "office").forEach(site -> STATUS.put(site, 500));
+        breakContainers();
+    }
+
+    /** These faults ripen while the first tests run. */
+    private static void breakContainers() {
+        alder.docker().remove("git");
+        Stream.of("runner", "worker").forEach(site -> SERVERS.get(site).close());
+        alder.docker().pause("runner");
+        for (int crash = 0; crash < 3; crash++) {
+            alder.docker().exit("worker", 1);
+            alder.docker().start("worker");
+        }
+        AUTH_SERVER.acquireUninterruptibly();
+        alder.outrider().run("explain", "photos.example.org");
     }
 
     @AfterAll
     static void stop() {
+        AUTH_SERVER.release();
         if (fleet != null) {
             fleet.close();
         }
@@ -96,6 +122,24 @@ class OwnRequestsIT {
                                                         .formatted(site, port)),
                                         Stream.of(labels))
                                 .toArray(String[]::new));
+    }
+
+    private static void runBehindAuthServer(String site) {
+        alder.serve(9419, (request, connection) -> {
+            AUTH_SERVER.acquireUninterruptibly();
+            AUTH_SERVER.release();
+            return new LoginServer().answer(request, connection);
+        });
+        run(
+                site,
+                "traefik.http.routers.%s.middlewares=sso".formatted(site),
+                "traefik.http.middlewares.sso.forwardauth.address=http://127.0.0.1:9419/strict");
+    }
+
+    private static String alerts() {
+        return phone.since(Instant.EPOCH, "error").stream()
+                .map(FleetPhone.Received::text)
+                .collect(Collectors.joining("\n"));
     }
 
     private static List<String> causes(FleetNode node, String about) {
@@ -181,5 +225,22 @@ class OwnRequestsIT {
                         "traefik.http.routers.desk.tls.options=visitors@file");
 
         awaitCause("office", "trouble split_host");
+    }
+
+    @Test
+    @Order(7)
+    void aSiteBehindAnAuthServerThatHangsIsDown() {
+        awaitCause("photos", "down visit");
+    }
+
+    @Test
+    @Order(8)
+    void anAlertFromAnotherNodeNamesTheContainerAndItsState() {
+        eventually(() -> assertThat(alerts())
+                .contains(
+                        "read 'docker logs shop'",
+                        "its container git was removed, while the rest",
+                        "runner on " + alder.name() + " is paused",
+                        "worker on " + alder.name() + " is in a crash loop"));
     }
 }

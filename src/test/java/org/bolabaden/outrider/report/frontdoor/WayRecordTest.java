@@ -100,16 +100,16 @@ class WayRecordTest {
     }
 
     @Test
-    void anOwnCopyGetsOneRequestAMinuteAtRestAndNoneWhileVisitorsAreServed() {
+    void anOwnCopyGetsOneRequestAMinuteWithOrWithoutClients() {
         start(OWN);
         assertThat(run(600, SERVED)).containsOnly(Result.ANSWERED);
         assertThat(sent).hasSize(10);
 
-        for (int visitor = 1; visitor < 20; visitor++) {
+        for (int visitor = 1; visitor <= 12; visitor++) {
             record.count(new VisitorCounts(visitor, 0), now);
             run(50, SERVED);
         }
-        assertThat(sent).hasSize(10);
+        assertThat(sent).hasSize(20);
     }
 
     @Test
@@ -127,7 +127,7 @@ class WayRecordTest {
     @Test
     void aSiteThatBreaksAtNightFailsWithinNinetySecondsButNotForAShortError() {
         start(OWN);
-        assertThat(run(70, NO_DATABASE)).doesNotContain(Result.FAILED);
+        assertThat(run(62, NO_DATABASE)).doesNotContain(Result.FAILED);
         run(4, SERVED);
 
         assertThat(run(90, NO_DATABASE)).endsWith(Result.FAILED);
@@ -146,13 +146,13 @@ class WayRecordTest {
     }
 
     @Test
-    void thePageBehindARedirectIsRepeatedAloneUntilItFails() {
+    void eachProbeStartsAtTheFrontPageWhereverTheLastWasRedirected() {
         record = new WayRecord(OWN, now);
         run(1, SERVED.after(List.of(PAGE.at("/login"))));
 
         run(61, NO_DATABASE);
 
-        assertThat(sent).extracting(OwnVisit::path).containsExactly("/", "/login", "/");
+        assertThat(sent).extracting(OwnVisit::path).containsExactly("/", "/", "/");
     }
 
     @Test
@@ -250,7 +250,7 @@ class WayRecordTest {
     }
 
     @Test
-    void aSiteWhoseVisitorsAreServedIsNotDownButOneServedFileEndsNoOutage() {
+    void requestsForOtherPathsEndNoOutage() {
         start(OWN);
         run(100, BAD_GATEWAY);
 
@@ -258,7 +258,7 @@ class WayRecordTest {
         assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.FAILED);
 
         record.count(new VisitorCounts(20, 4), now);
-        assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.ERRORS);
+        assertThat(run(5, BAD_GATEWAY)).containsOnly(Result.FAILED);
     }
 
     @Test
@@ -434,5 +434,83 @@ class WayRecordTest {
         record.count(new VisitorCounts(0, 1), now);
 
         assertThat(run(1, VisitAnswer.without(Kind.SILENT, "gets no answer"))).containsOnly(Result.FAILED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "302,ANSWERED",
+        "401,ANSWERED",
+        "429,ANSWERED",
+        "400,FAILED",
+        "403,FAILED",
+        "404,FAILED",
+        "410,FAILED",
+        "500,FAILED",
+        "503,FAILED"
+    })
+    void aPageThatWorkedDecidesWhileOtherPathsAreServed(int status, Result expected) {
+        start(OWN);
+        for (int second = 1; second < 70; second++) {
+            record.count(new VisitorCounts(5L * second, 0), now);
+            run(1, answer(status, "text"));
+        }
+
+        assertThat(run(60, answer(status, "text"))).containsOnly(expected);
+    }
+
+    @Test
+    void aNewAllowlistIsNoOutage() {
+        start(OWN);
+        record.follow(OWN.with(Trait.SHIELDED, true), now);
+
+        assertThat(run(200, answer(403, ""), SERVED)).containsOnly(Result.ANSWERED);
+    }
+
+    @Test
+    void theFirstErrorOfAClientBringsTheProbeForwardAndAScannerAddsNone() {
+        start(OWN);
+        record.count(new VisitorCounts(50, 0, 1), now);
+        run(1, SERVED);
+        assertThat(sent).hasSize(1);
+
+        for (int second = 2; second < 600; second++) {
+            record.count(new VisitorCounts(50, 0, second), now);
+            run(1, SERVED);
+        }
+        assertThat(sent).hasSize(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false,1", "true,false,2", "false,true,60"})
+    void aProbeThatGot401IsRepeatedOnlyForANamedPage(boolean shielded, boolean named, int inAnHour) {
+        record = new WayRecord(OWN.with(Trait.SHIELDED, shielded).with(Trait.NAMED_PAGE, named), now);
+
+        assertThat(run(3_600, LOGIN)).endsWith(Result.ANSWERED);
+        assertThat(sent).hasSize(inAnHour);
+    }
+
+    @Test
+    void aSiteThatAnswers401IsJudgedByItsClients() {
+        record = new WayRecord(OWN, now);
+        for (int failed = 0; failed < 200; failed++) {
+            record.count(new VisitorCounts(0, failed), now);
+            record.measure(ALL_FAIL, now);
+            run(2, LOGIN);
+        }
+        assertThat(run(1, LOGIN)).containsOnly(Result.FAILED);
+
+        record.count(new VisitorCounts(9, 199), now);
+        record.measure(Optional.empty(), now);
+        assertThat(run(1, LOGIN)).containsOnly(Result.ANSWERED);
+        assertThat(sent).hasSize(3);
+    }
+
+    @Test
+    void aRelapseSoonAfterAnOutageShowsWithinTwentySeconds() {
+        start(OWN);
+        run(100, NO_DATABASE);
+        run(25, SERVED);
+
+        assertThat(run(20, NO_DATABASE)).endsWith(Result.FAILED);
     }
 }

@@ -22,7 +22,7 @@ final class Heard {
     }
 
     static ReceiverRules rules() {
-        return new ReceiverRules("phone", Selection.DEFAULT, Pace.DEFAULT, false);
+        return new ReceiverRules("phone", Selection.DEFAULT, Pace.WEBHOOK, false);
     }
 
     static ReceiverRules rules(Event.Level level, Set<String> events, Set<String> services) {
@@ -30,7 +30,7 @@ final class Heard {
                 "phone",
                 new Selection(
                         level, events, services.stream().map(ServiceName::new).collect(Collectors.toSet())),
-                Pace.DEFAULT,
+                Pace.WEBHOOK,
                 false);
     }
 

@@ -87,7 +87,7 @@ class NoticeTrackerPropertyTest {
         return new ReceiverRules(
                 "phone",
                 Selection.DEFAULT,
-                new Pace(Duration.ofSeconds(10), Duration.ofMinutes(5), mostPerHour),
+                new Pace(Duration.ZERO, Duration.ofSeconds(10), Duration.ofMinutes(5), mostPerHour),
                 false);
     }
 

@@ -159,7 +159,7 @@ class NoticeTrackerTest {
     @Test
     void withoutRepetitionItIsNot() {
         Heard quiet = new Heard(new ReceiverRules(
-                "phone", Selection.DEFAULT, new Pace(Duration.ofSeconds(10), Duration.ZERO, 20), false));
+                "phone", Selection.DEFAULT, new Pace(Duration.ZERO, Duration.ofSeconds(10), Duration.ZERO, 20), false));
         quiet.hears(down("web", "node1:80")).next();
 
         assertThat(quiet.digest().due(quiet.now())).isEmpty();
@@ -267,7 +267,7 @@ class NoticeTrackerTest {
     @Test
     void beyondTheLimitOneMessageTellsTheSum() {
         Heard strict = new Heard(new ReceiverRules(
-                "phone", Selection.DEFAULT, new Pace(Duration.ofSeconds(10), Duration.ZERO, 4), false));
+                "phone", Selection.DEFAULT, new Pace(Duration.ZERO, Duration.ofSeconds(10), Duration.ZERO, 4), false));
         strict.hears(down("web", "node1:80")).next();
         strict.hears(down("web", "node2:80")).next();
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
@@ -14,12 +15,27 @@ import org.bolabaden.outrider.support.observe.Event;
 
 /** Three nodes that send to one phone. Time passes in seconds, and each node hears its peers every two. */
 final class SharedPhone {
-    final Node alder = new Node("alder");
-    final Node birch = new Node("birch");
-    final Node cedar = new Node("cedar");
-    final List<Node> nodes = List.of(alder, birch, cedar);
+    final Node alder;
+    final Node birch;
+    final Node cedar;
+    final List<Node> nodes;
     final List<Message> messages = new ArrayList<>();
+    Set<String> crashed = Set.of();
+    private final Receiver.Pace pace;
     private int second;
+
+    /** Creates a phone with {@code alert_after: 0s}. */
+    SharedPhone() {
+        this(Receiver.Pace.WEBHOOK);
+    }
+
+    SharedPhone(Receiver.Pace pace) {
+        this.pace = pace;
+        alder = new Node("alder");
+        birch = new Node("birch");
+        cedar = new Node("cedar");
+        nodes = List.of(alder, birch, cedar);
+    }
 
     final class Node {
         final String name;
@@ -41,8 +57,8 @@ final class SharedPhone {
         }
 
         void restart() {
-            tracker = new NoticeTracker(
-                    name, new ReceiverRules("phone", Receiver.Selection.DEFAULT, Receiver.Pace.DEFAULT, true), now());
+            tracker =
+                    new NoticeTracker(name, new ReceiverRules("phone", Receiver.Selection.DEFAULT, pace, true), now());
             tracker.resume(causes, now());
             runs = true;
         }
@@ -70,7 +86,7 @@ final class SharedPhone {
                     causes,
                     Map.of("wiki", Condition.WELL, "shop", Condition.WELL),
                     nodes.stream().collect(Collectors.toMap(node -> node.name, node -> node.own)));
-            var _ = tracker.judged(new Alarms(verdict, _ -> false), now());
+            var _ = tracker.judged(new Alarms(verdict, _ -> false, crashed), now());
             tracker.compare(heard.values(), now());
             // A node that does not reach the phone hangs in its attempt, and stays announced.
             if (turn.take(tracker.due(now()), heard, now()) && reachesThePhone) {

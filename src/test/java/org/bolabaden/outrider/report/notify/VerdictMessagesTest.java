@@ -296,11 +296,11 @@ class VerdictMessagesTest {
                 .contains("outrider_site_down", "outrider_backend");
     }
 
-    /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. */
+    /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. Both are being updated. */
     private static Verdict twins(boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, Facts.Contact birch) {
         Facts facts = facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
         Verdict verdict = Verdict.of(facts);
-        return verdict.allowing(UpdateGrace.of(facts, verdict, Set.of("shop", "wiki")));
+        return verdict.allowing(UpdateGrace.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
     }
 
     private static Facts.OfService twin(String name, boolean onAlder, boolean onBirch) {

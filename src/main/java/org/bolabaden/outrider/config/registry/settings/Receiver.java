@@ -42,15 +42,21 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     /**
      * How often a receiver is notified.
      *
+     * @param alertAfter how long a problem must last before it is reported; 0 s to 1 h
      * @param groupFor how long to wait for more events before a message is sent; 0 s to 1 h
      * @param repeatAfter how often an open problem is reported again; zero: never; else 1 min to 30 d
      * @param mostPerHour the most messages in any hour; 1 to 1,000
      */
-    public record Pace(Duration groupFor, Duration repeatAfter, int mostPerHour) {
-        public static final Pace DEFAULT = new Pace(Duration.ofSeconds(10), Duration.ofHours(4), 20);
+    public record Pace(Duration alertAfter, Duration groupFor, Duration repeatAfter, int mostPerHour) {
+        /** The pace for people. An uptime monitor that wants three failures a minute apart waits as long. */
+        public static final Pace DEFAULT =
+                new Pace(Duration.ofMinutes(2), Duration.ofSeconds(10), Duration.ofHours(4), 20);
+
+        public static final Pace WEBHOOK =
+                new Pace(Duration.ZERO, DEFAULT.groupFor, DEFAULT.repeatAfter, DEFAULT.mostPerHour);
 
         /** The pace for Alertmanager, which forgets alerts that are not repeated and does its own grouping. */
-        public static final Pace ALERTMANAGER = new Pace(DEFAULT.groupFor, Duration.ofMinutes(1), 1_000);
+        public static final Pace ALERTMANAGER = new Pace(Duration.ZERO, DEFAULT.groupFor, Duration.ofMinutes(1), 1_000);
 
         public Pace {
             if (mostPerHour < 1) {

@@ -13,20 +13,21 @@ public record PrimaryFacts(
         Optional<MinReplicas> minReplicas,
         Optional<Boolean> snapshots,
         Optional<ServerInfo> info,
-        Optional<AttachedReplicas> replicas) {
+        Optional<AttachedReplicas> replicas,
+        WriteLimits limits) {
     public static final PrimaryFacts NONE =
-            new PrimaryFacts(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            new PrimaryFacts(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), WriteLimits.NONE);
 
     public PrimaryFacts withMinReplicas(Optional<MinReplicas> found) {
-        return new PrimaryFacts(found, snapshots, info, replicas);
+        return new PrimaryFacts(found, snapshots, info, replicas, limits);
     }
 
     public PrimaryFacts withSnapshots(Optional<Boolean> found) {
-        return new PrimaryFacts(minReplicas, found, info, replicas);
+        return new PrimaryFacts(minReplicas, found, info, replicas, limits);
     }
 
     public PrimaryFacts withInfo(ServerInfo found) {
-        return new PrimaryFacts(minReplicas, snapshots, Optional.of(found), replicas);
+        return new PrimaryFacts(minReplicas, snapshots, Optional.of(found), replicas, limits);
     }
 
     public PrimaryFacts withReplicas(AttachedReplicas found) {
@@ -34,12 +35,23 @@ public record PrimaryFacts(
                 minReplicas,
                 snapshots,
                 info,
-                Optional.of(replicas.map(found::after).orElse(found)));
+                Optional.of(replicas.map(found::after).orElse(found)),
+                limits);
+    }
+
+    public PrimaryFacts withLimits(WriteLimits found) {
+        return new PrimaryFacts(minReplicas, snapshots, info, replicas, found);
+    }
+
+    /** Returns true if writes fail with NOREPLICAS. A primary that counts its good replicas needs at least one. */
+    public boolean lacksReplicas() {
+        int needed = Math.max(1, minReplicas.map(MinReplicas::toWrite).orElse(1));
+        return limits.goodReplicas().filter(good -> good < needed).isPresent();
     }
 
     /** Returns these facts with another spelling of the replicas' addresses. */
     public PrimaryFacts spelled(UnaryOperator<Endpoint> spelling) {
-        return new PrimaryFacts(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)));
+        return new PrimaryFacts(minReplicas, snapshots, info, replicas.map(all -> all.spelled(spelling)), limits);
     }
 
     /** Returns true if the primary is known to keep its data in memory only. */

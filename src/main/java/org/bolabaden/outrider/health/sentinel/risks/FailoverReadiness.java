@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param servers the listed Redis servers, sorted by address
  * @param roles the last role of each server that answers
  * @param unpromotable the replicas whose {@code replica-priority} is 0
- * @param attached the replicas as the primary sees them; empty if the login may not ask for that
+ * @param facts what the primary has said of itself
  */
 public record FailoverReadiness(
         TrackedMaster followed,
@@ -38,7 +38,7 @@ public record FailoverReadiness(
         List<ConnectionStatus> servers,
         Map<Endpoint, RedisRole> roles,
         Set<Endpoint> unpromotable,
-        Optional<AttachedReplicas> attached) {
+        PrimaryFacts facts) {
 
     public static FailoverReadiness of(MasterTracker tracker, SentinelConnector connector) {
         ServiceName service = tracker.followed().service();
@@ -59,7 +59,7 @@ public record FailoverReadiness(
                 servers,
                 roles,
                 connector.unpromotable(),
-                primary.map(connector.facts()::get).flatMap(PrimaryFacts::replicas));
+                primary.map(connector.facts()::get).orElse(PrimaryFacts.NONE));
     }
 
     /** What keeps the Sentinels from a failover can keep a new node from its first offer too. */
@@ -78,10 +78,18 @@ public record FailoverReadiness(
                 .toList();
     }
 
+    /** Returns the replicas as the primary sees them; empty if the login may not ask for that. */
+    Optional<AttachedReplicas> attached() {
+        return facts.replicas();
+    }
+
     /** Returns the risks, those of the Sentinels first. */
     List<FailoverRisk> risks() {
         return Stream.concat(
-                        new SentinelRisks(this).all(), primary.stream().flatMap(at -> new ReplicaRisks(this, at).all()))
+                        new SentinelRisks(this).all(),
+                        primary.stream()
+                                .flatMap(at -> Stream.concat(
+                                        new ReplicaRisks(this, at).all(), RefusedWrites.of(this, at).stream())))
                 .toList();
     }
 

@@ -48,6 +48,10 @@ record FailoverRisk(
     }
 
     Cause cause(ServiceName service, Instant since) {
+        if (subject.equals(RefusedWrites.SUBJECT)) {
+            return Cause.ofOutage(
+                    CauseKind.WRITES_REFUSED, service.value(), title, why, next, since, List.of(service.value()));
+        }
         return new Cause(
                 CauseKind.FAILOVER,
                 service + " " + subject,

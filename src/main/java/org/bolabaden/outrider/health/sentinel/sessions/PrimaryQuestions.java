@@ -8,6 +8,7 @@ import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
 import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.answers.ServerInfo;
+import org.bolabaden.outrider.health.sentinel.answers.WriteLimits;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -42,8 +43,9 @@ final class PrimaryQuestions {
             infoDue = Deadline.after(INFO_EVERY);
             link.ask(ANSWER, "INFO")
                     .onSuccess(answer -> ServerInfo.parse(answer.text())
-                            .ifPresent(info -> listener.accept(
-                                    facts -> facts.withInfo(info).withReplicas(AttachedReplicas.parse(answer.text())))))
+                            .ifPresent(info -> listener.accept(facts -> facts.withInfo(info)
+                                    .withReplicas(AttachedReplicas.parse(answer.text()))
+                                    .withLimits(WriteLimits.parse(answer.text())))))
                     // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
                     .onFailure(refused -> infoDue = settingsDue);
         }

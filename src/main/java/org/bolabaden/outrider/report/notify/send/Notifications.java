@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.NoticeTracker;
@@ -64,7 +65,11 @@ public final class Notifications implements Stage, CauseSource {
                 .filter(service -> service.allMuted().isPresent())
                 .map(service -> service.service().name().value())
                 .collect(Collectors.toSet());
-        return verdict.get().map(overview -> new Alarms(overview, muted::contains));
+        return verdict.get()
+                .map(overview -> new Alarms(
+                        overview,
+                        muted::contains,
+                        PlannedRouting.of(plan.get()).gone().crashed()));
     }
 
     /** Takes the way to the peers, whose stage is made after this one. */

@@ -18,9 +18,12 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.AttachedReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
+import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.answers.WatchedReplica;
+import org.bolabaden.outrider.health.sentinel.answers.WriteLimits;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
@@ -28,6 +31,8 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three hosts with a Redis and a Sentinel each, as the installer sets them up, and one fault at a time. */
 class FailoverRisksTest {
@@ -45,6 +50,7 @@ class FailoverRisksTest {
     private boolean refusingLogins;
     private final List<Endpoint> lagging = new ArrayList<>();
     private long fullCopies;
+    private PrimaryFacts facts = PrimaryFacts.NONE;
 
     @BeforeEach
     void threeHosts() {
@@ -118,7 +124,8 @@ class FailoverRisksTest {
                 servers.stream().map(this::status).toList(),
                 roles,
                 unpromotable,
-                Optional.of(new AttachedReplicas(attached, 0, refusingLogins, lagging, List.of(0L, fullCopies))));
+                facts.withReplicas(
+                        new AttachedReplicas(attached, 0, refusingLogins, lagging, List.of(0L, fullCopies))));
     }
 
     private void assertOneRisk(String... words) {
@@ -425,5 +432,24 @@ class FailoverRisksTest {
 
         watch.look(List.of(readiness()), START.plusSeconds(7));
         assertThat(watch.causes()).singleElement().returns(START.plusSeconds(2), Cause::since);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1,min_slaves_good_slaves:0,true",
+        "1,min_slaves_good_slaves:1,false",
+        "2,min_slaves_good_slaves:1,true",
+        "1,connected_slaves:0,false",
+        "0,used_memory:11 maxmemory:10 maxmemory_policy:noeviction,true",
+        "0,used_memory:11 maxmemory:10 maxmemory_policy:allkeys-lru,false",
+        "0,used_memory:11 maxmemory:0 maxmemory_policy:noeviction,false"
+    })
+    void aPrimaryThatRefusesWritesTakesItsServiceDown(int needed, String info, boolean down) {
+        facts = facts.withMinReplicas(Optional.of(new MinReplicas(needed, 2)))
+                .withLimits(WriteLimits.parse(("#Server " + info + " ").replace(" ", "\r\n")));
+
+        assertThat(readiness().risks())
+                .flatMap(risk -> risk.cause(SERVICE, START).down())
+                .hasSize(down ? 1 : 0);
     }
 }

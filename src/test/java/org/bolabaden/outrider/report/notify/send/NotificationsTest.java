@@ -77,7 +77,7 @@ class NotificationsTest {
                         new Receiver.Address.Written(URI.create(server.url(path))), Optional.empty(), Optional.empty()),
                 Optional.empty(),
                 Selection.DEFAULT,
-                new Pace(groupFor, Duration.ZERO, 1_000));
+                new Pace(Duration.ZERO, groupFor, Duration.ZERO, 1_000));
     }
 
     private Receiver channel(Receiver.Messenger service) {
@@ -90,7 +90,7 @@ class NotificationsTest {
                         "!a:b.org"),
                 Optional.empty(),
                 new Selection(Event.Level.WARN, Set.of("backend_down"), Set.of()),
-                new Pace(Duration.ZERO, Duration.ZERO, 1_000));
+                new Pace(Duration.ZERO, Duration.ZERO, Duration.ZERO, 1_000));
     }
 
     /** The requests whose text names that backend. */
@@ -237,7 +237,7 @@ class NotificationsTest {
                         Optional.empty()),
                 Optional.empty(),
                 new Selection(Event.Level.WARN, Set.of("backend_down"), Set.of()),
-                new Pace(Duration.ZERO, Duration.ZERO, 1_000));
+                new Pace(Duration.ZERO, Duration.ZERO, Duration.ZERO, 1_000));
         notifications.follow(List.of(receiver("hook", "/hook", Duration.ZERO), other));
 
         events.emit(down("node1:80"));

@@ -42,10 +42,12 @@ final class NotifySchema {
             "name",
             Scalars.matching("a receiver's name", "1 to 64 letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,64}"),
             "Its name in metrics, events and 'outrider notify'. Default: its kind.");
+    private static final Key<Target> WEBHOOK =
+            Key.optional("webhook", TargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
     private static final Key<Target> ALERTMANAGER =
             key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Here repeat_after is 1m and most_per_hour 1000.");
     private static final List<Key<Target>> TARGETS = List.of(
-            Key.optional("webhook", TargetSchemas.WEBHOOK, "A program of your own. It gets JSON."),
+            WEBHOOK,
             Key.optional("ntfy", TargetSchemas.NTFY, "A topic of ntfy."),
             Key.optional("discord", TargetSchemas.DISCORD, "A Discord channel, by its webhook."),
             Key.optional("slack", TargetSchemas.SLACK, "A Slack channel, by its incoming webhook."),
@@ -71,6 +73,10 @@ final class NotifySchema {
             "Report these events only. The end of a problem is always reported. Default: all.");
     private static final Key<List<ServiceName>> SERVICES = Key.optional(
             "services", SERVICE_NAMES, "Report these services only. Default: all, and what concerns none.");
+    private static final Key<Duration> ALERT_AFTER = Key.optional(
+            "alert_after",
+            Scalars.duration("0s", "1h"),
+            "How long a problem must last before it is reported. Default: 2m, and 0s for a webhook or Alertmanager.");
     private static final Key<Duration> GROUP_FOR = Key.optional(
             "group_for",
             Scalars.duration("0s", "1h"),
@@ -92,7 +98,15 @@ final class NotifySchema {
                     Stream.of(
                                     List.of(NAME),
                                     TARGETS,
-                                    List.of(CA, MIN_LEVEL, EVENTS, SERVICES, GROUP_FOR, REPEAT_AFTER, MOST_PER_HOUR))
+                                    List.of(
+                                            CA,
+                                            MIN_LEVEL,
+                                            EVENTS,
+                                            SERVICES,
+                                            ALERT_AFTER,
+                                            GROUP_FOR,
+                                            REPEAT_AFTER,
+                                            MOST_PER_HOUR))
                             .<Key<?>>flatMap(List::stream)
                             .toList(),
                     NotifySchema::build)
@@ -107,11 +121,19 @@ final class NotifySchema {
         return Key.optional(service.word(), TargetSchemas.of(service), what);
     }
 
+    private static Pace usualPace(Fields fields) {
+        if (fields.has(ALERTMANAGER)) {
+            return Pace.ALERTMANAGER;
+        }
+        return fields.has(WEBHOOK) ? Pace.WEBHOOK : Pace.DEFAULT;
+    }
+
     private static Optional<Located<Receiver>> build(Fields fields) {
         Selection selection = new Selection(
                 fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
-        Pace usual = fields.has(ALERTMANAGER) ? Pace.ALERTMANAGER : Pace.DEFAULT;
+        Pace usual = usualPace(fields);
         Pace pace = new Pace(
+                fields.get(ALERT_AFTER).orElse(usual.alertAfter()),
                 fields.value(GROUP_FOR),
                 fields.get(REPEAT_AFTER).orElse(usual.repeatAfter()),
                 fields.get(MOST_PER_HOUR).orElse(usual.mostPerHour()));

@@ -89,7 +89,8 @@ class NodeSettingsLoadTest {
         assertThat(receivers.get(2).selection()).isEqualTo(Receiver.Selection.DEFAULT);
         assertThat(receivers.get(2).target())
                 .isEqualTo(new Receiver.Discord(new Receiver.Address.InFile(directory.resolve("secrets/discord"))));
-        assertThat(receivers.get(1).pace()).isEqualTo(new Receiver.Pace(Duration.ZERO, Duration.ZERO, 5));
+        assertThat(receivers.get(1).pace())
+                .isEqualTo(new Receiver.Pace(Duration.ofMinutes(2), Duration.ZERO, Duration.ZERO, 5));
         assertThat(receivers.get(4).target())
                 .satisfies(target -> assertThat(((Receiver.Email) target).tls()).isEqualTo(Receiver.MailTls.TLS));
         assertThat(receivers.get(4).ca()).contains(directory.resolve("ca.pem"));

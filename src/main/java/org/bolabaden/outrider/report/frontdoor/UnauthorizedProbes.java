@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import java.net.HttpURLConnection;
+
+/** Counts the probes in a row that an application has answered with 401. Some lock their owner out after too many. Immutable and pure. */
+record UnauthorizedProbes(int count) {
+    static final UnauthorizedProbes NONE = new UnauthorizedProbes(0);
+    // Transmission locks after 100 failed logins, and fail2ban bans after five.
+    private static final int MAX_IN_DOUBT = 3;
+
+    UnauthorizedProbes after(Way way, OwnVisit visit, VisitAnswer answer) {
+        if (!way.reachesApplication(visit) || way.isFrontPage(visit) || answer.kind() == VisitAnswer.Kind.NOT_SENT) {
+            return this;
+        }
+        return answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED && !way.is(Way.Trait.NAMED_PAGE)
+                ? new UnauthorizedProbes(count + 1)
+                : NONE;
+    }
+
+    boolean allows(Round reason) {
+        return switch (reason) {
+            case REST -> count == 0;
+            case EXPLAIN, DOUBT, SECOND_OPINION -> count < MAX_IN_DOUBT;
+            case CHANGE -> true;
+        };
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.report.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.observe.Event;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What three nodes send to a phone with the default delay. */
+class AlertDelayTest {
+    private static final Cause STOPPED = outage(CauseKind.GONE, "wiki");
+    private static final Cause UPDATING = outage(CauseKind.UPDATING, "wiki").as(Condition.PLANNED, List.of());
+
+    private final SharedPhone fleet = new SharedPhone(Receiver.Pace.DEFAULT);
+
+    private static Cause outage(CauseKind kind, String site) {
+        return Cause.ofOutage(kind, site, site + " is down", "why", "next", Heard.START, List.of(site));
+    }
+
+    @Test
+    void backupsOfAHundredSecondsAreSilentHoweverManyThereAre() {
+        for (int backup = 0; backup < 5; backup++) {
+            fleet.alder.logs(Event.error("primary_withheld").service("redis"));
+            fleet.allSee(100, STOPPED, outage(CauseKind.VISIT, "shop"));
+            fleet.alder.logs(Event.info("primary_offered").service("redis"));
+            fleet.allSee(70);
+        }
+
+        assertThat(fleet.messages).isEmpty();
+    }
+
+    @Test
+    void anUpdateCountsTowardsTheTwoMinutes() {
+        fleet.allSee(100, UPDATING);
+        assertThat(fleet.messages).isEmpty();
+
+        fleet.allSee(20, STOPPED);
+        assertThat(fleet.titles()).containsExactly("alder: wiki is down");
+    }
+
+    @Test
+    void aProblemOfAnEventIsReportedAfterTwoMinutes() {
+        fleet.alder.logs(Event.error("primary_withheld").service("redis"));
+        fleet.pass(121);
+
+        assertThat(fleet.titles()).containsExactly("alder: redis: primary withheld");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10,0", "25,1"})
+    void aCrashIsReportedEarlyUnlessTheContainerIsStartedAgain(int seconds, int messages) {
+        fleet.crashed = Set.of("wiki");
+        fleet.allSee(seconds, STOPPED);
+        assertThat(fleet.messages).hasSize(messages);
+
+        fleet.crashed = Set.of();
+        fleet.allSee(60, STOPPED);
+        assertThat(fleet.messages).hasSize(messages);
+    }
+
+    @Test
+    void aFlappingSiteIsOneIncidentThatEndsWhenItHasStayedUp() {
+        for (int flap = 0; flap < 5; flap++) {
+            fleet.allSee(50, flap % 2 == 0 ? STOPPED : UPDATING);
+            fleet.allSee(25);
+        }
+        fleet.pass(90);
+        assertThat(fleet.titles()).containsExactly("alder: wiki is down");
+
+        fleet.pass(30);
+        assertThat(fleet.messages)
+                .map(MessageText::title)
+                .containsExactly("alder: wiki is down", "alder: wiki is back, after 5 min");
+    }
+
+    @Test
+    void aRestartReportsNoEndOfAProblemThatWasNeverReported() {
+        fleet.allSee(40, STOPPED);
+        fleet.alder.restart();
+        fleet.allSee(600);
+
+        assertThat(fleet.messages).isEmpty();
+    }
+
+    @Test
+    void aRestartOfAllNodesLosesNoRecovery() {
+        fleet.allSee(200, STOPPED);
+        fleet.nodes.forEach(SharedPhone.Node::restart);
+        fleet.allSee(600);
+
+        assertThat(fleet.titles()).containsExactly("alder: wiki is down", "alder: wiki is back");
+    }
+}
