@@ -1,10 +1,13 @@
 package org.bolabaden.outrider.health.outliers;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.weights.PoolShares;
+import org.bolabaden.outrider.support.observe.Event;
 
 /**
  * What outlier detection has found in visitors' results, and asks of the next plan.
@@ -29,5 +32,22 @@ public record Outliers(
         countedApart = Set.copyOf(countedApart);
         byLoad = Set.copyOf(byLoad);
         sharedLately = Set.copyOf(sharedLately);
+    }
+
+    /** Returns an event for each spillover that has started or ended since the earlier findings. */
+    Stream<Event> spilloverSince(Outliers before) {
+        return Stream.concat(shares.keySet().stream(), before.shares.keySet().stream())
+                .distinct()
+                .filter(service -> spillover(service).isPresent()
+                        != before.spillover(service).isPresent())
+                .map(service -> spillover(service)
+                        .map(why -> Event.info("spillover_started").reason("the local backend cannot keep up: " + why))
+                        .orElseGet(() -> Event.info("spillover_ended")
+                                .reason("the local backend is preferred again while it is up"))
+                        .service(service));
+    }
+
+    private Optional<String> spillover(ServiceName service) {
+        return shares.getOrDefault(service, PoolShares.NONE).localShares();
     }
 }

@@ -20,6 +20,8 @@ final class LocalPreference {
     private static final double LONGEST_WAIT = 640;
     // At this part of the rate at which they fell behind, the peak is over even if its pages were heavier than usual.
     private static final double PAST_THE_PEAK = 0.6;
+    // At this part of it they are about idle, and the first return does not wait.
+    private static final double IDLE = 0.3;
 
     private Optional<String> shares = Optional.empty();
     private double queuedFor;
@@ -65,7 +67,8 @@ final class LocalPreference {
         boolean fits = watched ? open <= MARGIN * workers || load.rate() <= PAST_THE_PEAK * fullRate : open <= workers;
         easedFor = fits ? easedFor + elapsed : 0;
         boolean eased = fits && (!watched || easedFor >= LASTING_EASE);
-        if (noRoom || (queuedFor == 0 && sinceChange >= (eased ? wait : LONGEST_WAIT))) {
+        double due = load.rate() <= IDLE * fullRate ? wait - FIRST_WAIT : wait;
+        if (noRoom || (queuedFor == 0 && sinceChange >= (eased ? due : LONGEST_WAIT))) {
             retry = noRoom ? Math.clamp(2 * retry, FIRST_RETRY, LONGEST_WAIT) : 0;
             inVain = noRoom;
             change(Optional.empty());

@@ -179,6 +179,8 @@ public final class EventNames {
             "sessions_not_cut",
             "site_failing",
             "site_recovered",
+            "spillover_ended",
+            "spillover_started",
             "started",
             "state_not_written",
             "state_unreadable",

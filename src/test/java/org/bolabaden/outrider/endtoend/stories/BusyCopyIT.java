@@ -64,9 +64,14 @@ class BusyCopyIT {
                 peak.finish();
             }
 
+            assertThat(Stream.generate(() -> visit(fleet)).limit(4))
+                    .as("the idle copy gets every request")
+                    .allMatch(answer -> answer.startsWith("alder "));
             await().atMost(Daemon.PATIENCE)
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> assertThat(visit(fleet)).isEqualTo(served("alder", "")));
+            assertThat(alder.outrider().json("/api/v1/events?limit=200").findValuesAsText("event"))
+                    .containsSubsequence("spillover_started", "spillover_ended");
             assertThat(peak.all()).isSubsetOf(served("alder", ""), served("alder", "1"), served("birch", "1"));
         }
     }

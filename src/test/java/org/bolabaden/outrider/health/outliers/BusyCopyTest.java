@@ -62,6 +62,21 @@ class BusyCopyTest {
     }
 
     @Test
+    void byHeadersSpilloverEndsSoonAfterAShortBurst() {
+        fleets(Setup.HEADERS, 2).forEach(fleet -> {
+            fleet.run(60, 0.2);
+            for (int second = 0; second < 60 && !fleet.nodes.getFirst().shares(); second++) {
+                fleet.run(1, 1.3);
+            }
+            assertThat(fleet.nodes.getFirst().shares()).isTrue();
+
+            fleet.run(16, 0.1);
+
+            assertThat(fleet.nodes.getFirst().shares()).isFalse();
+        });
+    }
+
+    @Test
     void twoBusyNodesKeepTheirVisitors() {
         assertThat(failing(Setup.PROXY, 1.3, 1.3)).isLessThan(failing(Setup.WITHOUT_SHARING, 1.3, 1.3) + 0.005);
         assertThat(fleets(Setup.PROXY, 2).map(fleet -> fleet.run(120, 1.3, 1.3)))
