@@ -42,6 +42,7 @@ import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
@@ -230,8 +231,8 @@ class SidecarWiring {
                         planned::plan,
                         checks.health(),
                         service -> proxies.haproxy()
-                                .filter(stage -> stage.keepsWeights(service))
-                                .isPresent(),
+                                .map(stage -> stage.balancing(service))
+                                .orElse(Balancing.BY_REGISTRY),
                         () -> proxies.haproxy().flatMap(HaproxyStage::responses),
                         proxies.traefikMetrics()::responses,
                         proxies.traefikMetrics()::readSoon,

@@ -104,6 +104,19 @@ class WeightsIT {
     }
 
     @Test
+    void aServerThatSuddenlyAnswersAtOnceGainsNoClients() throws IOException {
+        QueuedApplication broken = start(HaproxyVersion.V2_6, 20, 300).getFirst();
+        pool.steer(directory, "elsewhere", "timeout: 5s");
+        Regulars visitors = visitors(9, "/");
+        visitors.latest(90);
+
+        broken.takes(Duration.ZERO);
+        visitors.latest(visitors.all().size() + 450);
+
+        assertThat(visitors.latest(90)).filteredOn("one"::equals).hasSizeLessThan(40);
+    }
+
+    @Test
     void longPollsMoveNoWeight() throws IOException {
         start(HaproxyVersion.V2_6, 20, 200);
         Sidecar sidecar = pool.steer(directory, "elsewhere", "timeout: 5s");

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
-import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
@@ -34,12 +33,14 @@ import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
+import org.bolabaden.outrider.apply.haproxy.traffic.WrittenBalancing;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -197,17 +198,11 @@ public final class HaproxyStage implements Stage, CauseSource {
         return passiveChecks.responses();
     }
 
-    /** Returns true if the service's backend hashes its clients, has an order or has an operator's weight, so that its weights must stay. */
-    public boolean keepsWeights(ServiceName service) {
-        return applier.reading()
-                .statistics()
-                .flatMap(read -> Optional.ofNullable(read.binding().backends().get(service))
-                        .map(read.state().backendStats()::get))
-                .filter(backend -> !UserWrittenBackends.spreads(backend.algorithm())
-                        || applier.comparison()
-                                .filter(last -> last.weightedByOthers().contains(backend.proxy()))
-                                .isPresent())
-                .isPresent();
+    /** Returns how HAProxy's configuration spreads the service's requests. */
+    public Balancing balancing(Service service) {
+        return applier.comparison()
+                .map(last -> WrittenBalancing.of(service, last))
+                .orElse(Balancing.BY_REGISTRY);
     }
 
     /** Returns which backends get new sessions from HAProxy. */

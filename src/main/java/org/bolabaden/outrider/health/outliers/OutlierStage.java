@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +19,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -26,6 +27,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -67,7 +69,7 @@ public final class OutlierStage implements Stage, CauseSource {
     /**
      * The sources that the outlier stage reads. None of these may block.
      *
-     * @param keepsWeights tells the services whose clients a change of weights would reshuffle
+     * @param balancing what the proxy's own configuration says about a service
      * @param haproxy the latest counters of HAProxy's servers; empty: there are none
      * @param traefik the latest counters of Traefik's services, by their full names
      * @param routers the services under which Traefik counts the requests of each router of another provider
@@ -77,7 +79,7 @@ public final class OutlierStage implements Stage, CauseSource {
     public record Inputs(
             Supplier<Rotation> rotation,
             HealthTracker health,
-            Predicate<ServiceName> keepsWeights,
+            Function<Service, Balancing> balancing,
             Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
             Supplier<Optional<Map<String, ResponseCounts>>> traefik,
             Runnable readTraefikSoon,
@@ -165,6 +167,7 @@ public final class OutlierStage implements Stage, CauseSource {
         inputs.fullCopies().tell(pools.fillingUp());
         Outliers next = pools.forPlan(report, now);
         if (!next.equals(outliers)) {
+            next.spilloverSince(outliers).forEach(events::emit);
             outliers = next;
             replan.run();
         }

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.health.weights.LocalQueue;
 import org.bolabaden.outrider.health.weights.LocalQueue.Spread;
 import org.bolabaden.outrider.health.weights.PoolMember;
@@ -75,7 +76,8 @@ final class SteeredPool {
             WeightController.Rules rules,
             boolean localFirst,
             boolean canShare,
-            boolean twinsFillUp) {
+            boolean twinsFillUp,
+            Balancing balancing) {
         boolean hasLabels() {
             return twins.service().route().isPresent();
         }
@@ -247,6 +249,7 @@ final class SteeredPool {
         boolean leftToChecks = !busy && facts.twins().doubted().contains(id);
         return new PoolMember(
                 id,
+                facts.balancing().weights().getOrDefault(id, backend.weight().value()),
                 facts.prefers(backend),
                 busy,
                 Optional.ofNullable(facts.suspicions().get(id))
@@ -254,7 +257,7 @@ final class SteeredPool {
                         .map(Suspicion::evidence),
                 outcomes.answered(),
                 leftToChecks ? 0 : outcomes.failed(),
-                outcomes.times(),
+                facts.balancing().dedicated().contains(id) ? ResponseTimes.NONE : outcomes.times(),
                 Math.max(
                         0, facts.haproxy().getOrDefault(id, ResponseCounts.NONE).waiting()));
     }

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.health.weights.PoolShares;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -74,16 +75,18 @@ public final class SteeredPools {
                 Twins twins =
                         Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
                 endRace(service, pool, now);
+                Balancing balancing = inputs.balancing().apply(twins.service());
                 pool.step(
                         new SteeredPool.Facts(
                                 twins,
                                 suspicions,
                                 busy,
                                 counts.orElse(Map.of()),
-                                inputs.keepsWeights().test(service) ? FIXED : rules,
+                                balancing.fixed() ? FIXED : rules,
                                 settings.pool().localFirst(),
                                 rotation.canShare(service),
-                                twinsFillUp(twins)),
+                                twinsFillUp(twins),
+                                balancing),
                         now);
                 if (pool.wantsRace()) {
                     races.computeIfAbsent(service, _ -> PageRace.run(twins, inputs.prober(), raceNumber++));

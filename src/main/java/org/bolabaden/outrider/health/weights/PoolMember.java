@@ -7,6 +7,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
 /**
  * A server that may get visitors, and what they got from it since the controller's last step.
  *
+ * @param weight as the operator has configured it
  * @param preferred true for a local server that gets all visitors while it keeps up
  * @param busy true if its checks time out although it is alive
  * @param suspicion why it is on trial for requests that fail or hang
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.support.observe.ResponseTimes;
  */
 public record PoolMember(
         BackendId id,
+        int weight,
         boolean preferred,
         boolean busy,
         Optional<String> suspicion,

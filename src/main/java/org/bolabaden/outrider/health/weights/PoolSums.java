@@ -24,13 +24,14 @@ record PoolSums(
      * Returns one server's part. It counts by its share, since that is where shed visitors would go.
      *
      * @param timed false if the server's time is no yardstick
+     * @param shortest the time with which it counts at least
      * @param longest the time with which it counts at most
      */
-    static PoolSums of(SteeredServer server, boolean timed, double longest) {
+    static PoolSums of(SteeredServer server, boolean timed, double shortest, double longest) {
         ServerTimes times = server.times();
         FadingMean errors = server.errors().lasting();
         double share = server.share();
-        double time = Math.min(times.asPeer(), longest);
+        double time = Math.max(shortest, Math.min(times.asPeer(), longest));
         double unloaded = Math.min(times.usual(), time);
         double queue = server.queue().beyond(server.queue().rate() * unloaded);
         double trust = timed ? share * Math.min(1, times.samples() / 5) : 0;

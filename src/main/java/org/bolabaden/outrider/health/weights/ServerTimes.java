@@ -134,6 +134,11 @@ final class ServerTimes {
         return Math.max(0, recent.mean());
     }
 
+    /** Returns the mean of about the last fifty requests. */
+    double steady() {
+        return Math.max(0, steady.mean());
+    }
+
     /** Returns the time with which others are compared. A few quick requests are no reason to expect more of them. */
     double asPeer() {
         double lacking = Math.max(0, 1 - recent.count() / SAMPLES);

@@ -7,23 +7,39 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Percent;
 
 /**
- * Sets the weights of one pool by what its visitors get. It does no I/O, and time is an argument.
+ * Sets the weights of one pool from the latency and the errors of its clients' requests. It does no I/O, and time is an argument.
  *
- * <p>A server's cost is its time for a request, and five seconds for each failure that its peers would not have had. {@link ServerCost} gives
- * it the share {@code (1.4 * its peers' time / its cost)^3} of its weight: a third at twice their time, and a trickle at four times. The
- * peers' time rises when they take on more than they can do, so a server that the pool needs keeps its load, and servers that are all slow
- * keep theirs. {@link ShareLoop} moves the share there without swinging.
+ * <p>Each server keeps a <i>share</i> of its configured weight, and is in one of three states:
  *
- * <p>That rule applies to a server only after {@link ServerTimes} or {@link ServerErrors} has ruled out chance, or while it is on trial.
- * Their evidence fades, so a pool with few visitors keeps its weights.
+ * <ol>
+ *   <li><b>Whole.</b> The share is 1. Cumulative sums (CUSUM) in {@link ServerTimes} and {@link ServerErrors} collect evidence that the
+ *       server does worse than its peers. The evidence fades, so chance moves no weight, nor do a few requests a minute.
+ *   <li><b>Shedding.</b> The evidence suffices, or outlier detection has the server on trial. The share falls to the target below, within
+ *       about a second. It keeps about one request a second, without which no recovery would show.
+ *   <li><b>Recovering.</b> The target is above 1. The share rises over five seconds or more, and at 1 the server is whole.
+ * </ol>
  *
- * <p>{@link LocalPreference} decides when the local servers share their visitors. Behind Traefik, whose times come too late to
- * follow a queue, the proxy then goes by the open requests, and {@link LentRoom} protects the other servers.
+ * <pre>
+ * baseline = the peers' mean latency
+ * limit    = 1.4 * baseline + 1.3 * the peers' queueing delay + 10 ms
+ * cost     = latency + 5 s * the error rate beyond twice the peers'
+ * target   = min((limit / cost)^3, 0.7 * baseline / latency)
+ * </pre>
+ *
+ * <p>The cube leaves a third at twice the baseline, and a twentieth at four times. The second term applies only to a slow server, and keeps
+ * it below its capacity. The limit rises when the peers take on too much, so a server that the pool needs keeps its load, and so do servers
+ * that are all slow. Latency shows a queue only after it has passed, and a share that followed it alone would oscillate. So
+ * {@link ShareLoop} corrects the share by the requests that wait now, as {@code leastconn} would.
+ *
+ * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link NormalLatency}. The baseline leaves
+ * out a peer that is far faster than that, one with many more errors, and {@link Canaries}.
+ *
+ * <p>{@link LocalPreference} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
+ * queue, the proxy then goes by the open requests, and {@link LentRoom} protects the other servers.
  */
 public final class WeightController {
     private static final double RATE_MEMORY = 3;
@@ -36,6 +52,8 @@ public final class WeightController {
     // As a peer, a server counts with at most UNTYPICAL times the time at this quantile of the pool.
     private static final double FASTER_SIDE = 0.39;
     private static final double UNTYPICAL = 1.25;
+    // A server that is this many times faster than normal is no baseline at all.
+    private static final double TOO_FAST = 4;
     private static final double OVERLOAD_AFTER = 3;
     // In some pools queues come and go by chance. Each such false alarm doubles the evidence that the next one needs.
     private static final double MOST_CAUTION = 8;
@@ -45,6 +63,7 @@ public final class WeightController {
 
     private final Map<BackendId, SteeredServer> servers = new HashMap<>();
     private final LocalPreference preference = new LocalPreference();
+    private final NormalLatency normalLatency = new NormalLatency();
     private final FadingMean rate = new FadingMean();
     private final FadingMean elsewhere = new FadingMean();
     private final FadingMean served = new FadingMean();
@@ -82,7 +101,7 @@ public final class WeightController {
             lenders.clear();
             List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
             steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
-            lowered = lowered();
+            lowered = Canaries.protect(serving, lowered());
         }
         shares = new PoolShares(lowered, localShares, overload(members, elapsed));
         return shares;
@@ -147,7 +166,7 @@ public final class WeightController {
 
     private PoolSums sum(List<PoolMember> members) {
         return members.stream()
-                .map(member -> PoolSums.of(server(member), true, Double.MAX_VALUE))
+                .map(member -> PoolSums.of(server(member), true, 0, Double.MAX_VALUE))
                 .reduce(PoolSums.NONE, PoolSums::plus);
     }
 
@@ -157,12 +176,7 @@ public final class WeightController {
             return;
         }
         caution = Math.max(1, caution * Math.exp(-elapsed / CAUTION_MEMORY));
-        double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
-        Predicate<PoolMember> timed = member -> errorShare(member) <= fewest + MORE_ERRORS;
-        double longest = UNTYPICAL * typicalTime(serving.stream().filter(timed).map(this::server));
-        List<PoolSums> parts = serving.stream()
-                .map(member -> PoolSums.of(server(member), timed.test(member), longest))
-                .toList();
+        List<PoolSums> parts = asPeers(serving, elapsed);
         PoolSums all = parts.stream().reduce(PoolSums.NONE, PoolSums::plus);
         double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), LEAST_TRICKLE, MOST_TRICKLE);
 
@@ -178,13 +192,31 @@ public final class WeightController {
         }
     }
 
-    /** Returns a time at the faster side of the servers that have their whole weight, so that slow servers do not excuse each other. */
-    private static double typicalTime(Stream<SteeredServer> servers) {
-        double[] sorted = servers.filter(
-                        server -> server.isWhole() && server.times().isKnown())
-                .mapToDouble(server -> server.times().asPeer())
-                .sorted()
-                .toArray();
+    /** Returns what each server adds to the baseline of the others. */
+    private List<PoolSums> asPeers(List<PoolMember> serving, double elapsed) {
+        double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
+        Predicate<PoolMember> comparable =
+                Canaries.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
+        List<ServerTimes> whole = serving.stream()
+                .filter(comparable)
+                .map(this::server)
+                .filter(SteeredServer::isWhole)
+                .map(SteeredServer::times)
+                .filter(ServerTimes::isKnown)
+                .toList();
+        double typical = typicalTime(whole);
+        double normal = normalLatency.next(whole, typical, rate(), elapsed);
+        Predicate<PoolMember> timed =
+                comparable.and(member -> TOO_FAST * server(member).times().steady() + PoolSums.UNFELT >= normal);
+        return serving.stream()
+                .map(member -> PoolSums.of(server(member), timed.test(member), normal, UNTYPICAL * typical))
+                .toList();
+    }
+
+    /** Returns a time at the faster side of these servers, so that slow servers do not excuse each other. */
+    private static double typicalTime(List<ServerTimes> servers) {
+        double[] sorted =
+                servers.stream().mapToDouble(ServerTimes::asPeer).sorted().toArray();
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
     }
 

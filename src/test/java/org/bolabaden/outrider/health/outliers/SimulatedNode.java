@@ -15,6 +15,7 @@ import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.health.weights.PoolShares;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.WeightShare;
@@ -79,7 +80,8 @@ final class SimulatedNode {
             return number;
         }
         int best = number;
-        for (int step = 0; step < open.length; step++) {
+        boolean spills = !byProxy || open[number] >= 2;
+        for (int step = 0; spills && step < open.length; step++) {
             int node = (turn + step) % open.length;
             best = load(node) < load(best) || (step == 0 && load(node) == load(best)) ? node : best;
         }
@@ -136,7 +138,10 @@ final class SimulatedNode {
         for (int node = 0; byProxy && node < open.length; node++) {
             waiting.put(id(node), new ResponseCounts(0, 0, 0, open[node]));
         }
-        pool.step(new SteeredPool.Facts(twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp), now);
+        pool.step(
+                new SteeredPool.Facts(
+                        twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp, Balancing.BY_REGISTRY),
+                now);
         if (pool.wantsRace() && race.isEmpty()) {
             double twin = IntStream.range(0, open.length)
                     .filter(node -> node != number)

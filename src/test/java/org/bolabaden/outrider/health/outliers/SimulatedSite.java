@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.WeightShare;
 
@@ -75,7 +76,8 @@ final class SimulatedSite {
                         new WeightController.Rules(Optional.empty(), true),
                         true,
                         false,
-                        false),
+                        false,
+                        Balancing.BY_REGISTRY),
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {

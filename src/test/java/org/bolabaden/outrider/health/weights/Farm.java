@@ -20,12 +20,22 @@ public record Farm(
         boolean leastconn,
         Fault fault,
         double seconds) {
-    /** The first {@code servers} are slower by that factor and fail that share of their requests, between two times. */
-    public record Fault(int servers, double factor, double failing, double from, double until) {
+    /**
+     * The first {@code servers} are slower by that factor and fail that share of their requests, between two times. With
+     * {@code pauses}, each is so only for half a second in ten, one after the other.
+     */
+    public record Fault(int servers, double factor, double failing, double from, double until, boolean pauses) {
         static final Fault NONE = new Fault(0, 1, 0, 0, 0);
 
+        public Fault(int servers, double factor, double failing, double from, double until) {
+            this(servers, factor, failing, from, until, false);
+        }
+
         boolean hits(int server, double time) {
-            return server < servers && time >= from && time < until;
+            return server < servers
+                    && time >= from
+                    && time < until
+                    && (!pauses || (time - from + 10.0 * server / servers) % 10 < 0.5);
         }
     }
 

@@ -40,6 +40,7 @@ final class SimulatedBalancer {
             ResponseTimes times = now.since(read, 0, 1);
             PoolMember news = new PoolMember(
                     id,
+                    100,
                     local,
                     false,
                     Optional.empty(),

@@ -99,6 +99,7 @@ class WeightControllerTest {
     private static PoolMember hundred(BackendId id, double seconds, int failed, int rejected) {
         return new PoolMember(
                 id,
+                100,
                 false,
                 false,
                 Optional.empty(),

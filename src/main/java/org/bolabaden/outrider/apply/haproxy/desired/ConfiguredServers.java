@@ -15,8 +15,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
  * @param servers in the file's order
  * @param defaults the options that {@code default-server} gives to a server written after them
  * @param conditional whether some of these lines stand between {@code .if} and {@code .endif}
+ * @param targets what its {@code use-server} rules name
  */
-public record ConfiguredServers(List<Line> servers, List<String> defaults, boolean conditional) {
+public record ConfiguredServers(List<Line> servers, List<String> defaults, boolean conditional, List<String> targets) {
 
     // The built-in templates write a server twice if a start of HAProxy needs another line than a reload.
     private static final Pattern AT_A_RELOAD =
@@ -75,11 +76,15 @@ public record ConfiguredServers(List<Line> servers, List<String> defaults, boole
     private static ConfiguredServers read(List<String> lines, List<String> inherited, int conditions) {
         List<String> defaults = inherited;
         List<Line> servers = new ArrayList<>();
+        List<String> targets = new ArrayList<>();
         boolean conditional = false;
         int depth = conditions;
         for (String line : lines) {
             depth += condition(line);
             List<String> words = ConfigurationWords.of(line);
+            if (words.size() > 1 && words.getFirst().equals("use-server")) {
+                targets.add(words.get(1));
+            }
             int options =
                     switch (words.isEmpty() ? "" : words.getFirst()) {
                         case "default-server" -> 1;
@@ -98,12 +103,18 @@ public record ConfiguredServers(List<Line> servers, List<String> defaults, boole
                 }
             }
         }
-        return new ConfiguredServers(servers, defaults, conditional);
+        return new ConfiguredServers(servers, defaults, conditional, targets);
     }
 
     private static int condition(String line) {
         String bare = line.strip();
         return bare.startsWith(".if") ? 1 : bare.startsWith(".endif") ? -1 : 0;
+    }
+
+    /** Returns true if {@code use-server} may choose the server: by its name, an expression or a variable. */
+    public boolean dedicates(String server) {
+        return targets.stream()
+                .anyMatch(target -> target.equals(server) || target.contains("%") || target.contains("$"));
     }
 
     /** Returns true if the file has a line for the server of this name. */

@@ -69,4 +69,8 @@ public final class WrittenChecks {
                 ? own
                 : lines.getOrDefault(server.replaceFirst("[0-9]+$", ""), new Written(Optional.empty(), false));
     }
+
+    public UserFiles files() {
+        return files;
+    }
 }

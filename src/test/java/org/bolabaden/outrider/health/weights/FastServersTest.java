@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.health.weights;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A server is not the better one because it is fast: it may be broken, or a canary. */
+class FastServersTest {
+    private final WeightController controller = new WeightController();
+
+    @ParameterizedTest
+    @CsvSource({"2, 5, 0.01", "2, 100, 0.01", "2, 30, 0.4", "3, 15, 0.01", "3, 100, 0.3", "5, 100, 0.01"})
+    void aServerThatBecomesFasterCostsTheOthersNoWeight(int servers, int rate, double factor) {
+        Farm farm = new Farm(servers, 50, rate, 0.15, 0.5, 1, false, new Farm.Fault(1, factor, 0, 30, 900), 900);
+
+        assertThat(FarmRun.steered(farm, 1).steering()).isZero();
+    }
+
+    @Test
+    void norDoesOneThatComesBackFasterFromADeploy() {
+        aMinuteOf(server("a", 1, 200), server("b", 1, 200));
+        aMinuteOf(server("a", 1, 200));
+
+        assertThat(aMinuteOf(server("a", 1, 200), server("b", 1, 1))).isEmpty();
+        assertThat(aMinuteOf(server("a", 1, 600), server("b", 1, 1))).isEmpty();
+    }
+
+    @Test
+    void norDoesOneOfThreeThatWasAlwaysFaster() {
+        assertThat(aMinuteOf(server("a", 1, 200), server("b", 1, 200), server("c", 1, 1)))
+                .isEmpty();
+    }
+
+    @Test
+    void onceAllAreFasterTheOldLatencyIsSlow() {
+        aMinuteOf(server("a", 1, 200), server("b", 1, 200));
+        aMinuteOf(server("a", 1, 20), server("b", 1, 20));
+
+        assertThat(aMinuteOf(server("a", 1, 200), server("b", 1, 20))).containsOnlyKeys(id("a"));
+    }
+
+    @Test
+    void aCanaryIsComparedWithTheOthersButNotTheyWithIt() {
+        assertThat(aMinuteOf(server("old", 95, 150), server("new", 5, 40))).isEmpty();
+        assertThat(aMinuteOf(server("old", 95, 150), server("new", 5, 600))).containsOnlyKeys(id("new"));
+    }
+
+    @Test
+    void aCanaryGetsLessThanTwiceItsShareWhileTheOthersFail() {
+        PoolMember failing =
+                new PoolMember(id("old"), 95, false, false, Optional.empty(), 50, 50, ResponseTimes.NONE, 0);
+
+        double left = 0.95
+                * aMinuteOf(failing, server("new", 5, 40))
+                        .get(id("old"))
+                        .percent()
+                        .points();
+
+        assertThat(5 / (5 + left)).isBetween(0.06, 0.1);
+    }
+
+    private static BackendId id(String name) {
+        return TestBackends.peer("shop", name, 80).id();
+    }
+
+    private static PoolMember server(String name, int weight, int millis) {
+        return new PoolMember(
+                id(name),
+                weight,
+                false,
+                false,
+                Optional.empty(),
+                100,
+                0,
+                new ResponseTimes(100, 0, millis / 10.0, 0),
+                0);
+    }
+
+    private Map<BackendId, WeightShare> aMinuteOf(PoolMember... eachSecond) {
+        PoolShares last = PoolShares.NONE;
+        for (int second = 0; second < 60; second++) {
+            last = controller.step(
+                    List.of(eachSecond),
+                    SimulatedBalancer.DEFAULTS,
+                    LocalQueue.UNWATCHED,
+                    Duration.ofSeconds(1),
+                    Duration.ZERO);
+        }
+        return last.lowered();
+    }
+}
