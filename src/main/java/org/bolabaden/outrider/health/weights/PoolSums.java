@@ -44,7 +44,7 @@ record PoolSums(
                 share,
                 share * server.errors().rate(),
                 trust * unloaded,
-                trust * (times.mean() > 2 * longest ? Math.min(1, queue) : queue),
+                trust * queue,
                 server.isWhole() ? 1 : 0);
     }
 

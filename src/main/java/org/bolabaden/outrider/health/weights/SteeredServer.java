@@ -5,7 +5,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 
 /** One server's results and its share, as the {@link WeightController} describes them. All times are seconds. */
 final class SteeredServer {
-    private static final double PACE_MEMORY = 4;
+    private static final double NEEDED_AFTER = 4;
     private static final double WITH_A_BACKLOG = 0.4;
     // Slowness that is over within this time and this many requests was a passing queue.
     private static final double PASSING = 12;
@@ -23,8 +23,6 @@ final class SteeredServer {
     private final ServerTimes times = new ServerTimes();
     private final ServerErrors errors = new ServerErrors();
     private final ServerQueue queue = new ServerQueue();
-    // The time of a slow server without its passing queues: it follows the mean down at once, and up slowly.
-    private double pace;
     private double loweredFor;
     private double toldFor;
     private boolean slow;
@@ -46,7 +44,7 @@ final class SteeredServer {
 
     /** Returns true if the server has been lowered for a while, and the others have no room for all its visitors. */
     boolean isNeeded() {
-        return loweredFor > PACE_MEMORY && loop.level() > 0.2;
+        return loweredFor > NEEDED_AFTER && loop.level() > 0.2;
     }
 
     boolean isWhole() {
@@ -92,12 +90,9 @@ final class SteeredServer {
             restore();
             return false;
         }
-        pace = isWhole()
-                ? times.mean()
-                : Math.min(times.mean(), pace + (times.mean() - pace) * Math.min(1, step.elapsed() / PACE_MEMORY));
         double failures =
                 Math.max(suspicion.isPresent() ? TRIAL_FAILURES : 0, failing ? errors.rate() - 2 * peers.failing() : 0);
-        ServerCost cost = ServerCost.of(slow ? pace : peers.time(), failures, peers);
+        ServerCost cost = ServerCost.of(slow ? times.mean() : peers.time(), failures, peers);
         move(cost, suspicion.isPresent(), step);
         if (isWhole()) {
             boolean passing = slow && lowered.isPresent() && loweredFor < PASSING + PASSING_REQUESTS / step.fullRate();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -59,6 +60,30 @@ class WeightControllerTest {
         assertThat(meanWeight(run, 15, 50)).isBetween(25.0, 55.0);
         assertThat(run.failed()).isZero();
         assertThat(FarmRun.alone(farm, 1).failed()).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 5, 100, 0.065, 11.5, true, 2, 40, 1.1", "2, 1, 1, 0.05, 5, false, 90, 270, 0.7"})
+    void pausesInTurnCostLittleAndARequestASecondIsEnoughToGain(
+            int servers,
+            int hit,
+            int rate,
+            double page,
+            double factor,
+            boolean pauses,
+            int from,
+            int until,
+            double goal) {
+        Farm farm = new Farm(
+                servers, 2, rate, page, 0.5, 1, false, new Farm.Fault(hit, factor, 0, from, until, pauses), until);
+
+        double ratio = IntStream.range(0, 8)
+                .mapToDouble(seed -> FarmRun.steered(farm, seed).cost()
+                        / FarmRun.alone(farm, seed).cost())
+                .average()
+                .orElseThrow();
+
+        assertThat(ratio).isLessThan(goal);
     }
 
     @Test
