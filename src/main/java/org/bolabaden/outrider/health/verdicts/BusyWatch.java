@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -38,6 +39,8 @@ final class BusyWatch {
     private final InstantSource clock;
     private final Map<BackendId, BackendHealth> health;
     private final Map<BackendId, Answer> answers = new ConcurrentHashMap<>();
+    // When each backend last passed a patient check within seconds.
+    private final Map<BackendId, Instant> queuedAt = new ConcurrentHashMap<>();
     private final Set<BackendId> awaited = ConcurrentHashMap.newKeySet();
     private final Published<Set<BackendId>> busy = new Published<>(Set.of());
     private final Map<BackendId, Timeouts> timeouts = new HashMap<>();
@@ -72,11 +75,20 @@ final class BusyWatch {
                 .filter(backend -> backend.weight().value() > 0
                         && !unpooled.contains(backend.id().service()))
                 .collect(Collectors.groupingBy(backend -> backend.id().service()));
-        Stream.of(answers, timeouts, asked).forEach(known -> known.keySet().retainAll(health.keySet()));
+        Stream.of(answers, queuedAt, timeouts, asked)
+                .forEach(known -> known.keySet().retainAll(health.keySet()));
         busy.set(busy.get().stream().filter(health::containsKey).collect(Collectors.toUnmodifiableSet()));
     }
 
     void answered(BackendId backend, Instant after) {
+        if (after.plusSeconds(1).isAfter(clock.instant())) {
+            // Counters that are this quick tell in time whether the backend lives.
+            queuedAt.remove(backend);
+        }
+        noteLife(backend, after);
+    }
+
+    private void noteLife(BackendId backend, Instant after) {
         // Of two sources, the slower must not hide what the faster has seen.
         answers.merge(
                 backend,
@@ -148,15 +160,23 @@ final class BusyWatch {
                     DecidingRule.BUSY,
                     "busy: its checks time out, but it still answers");
         }
-        boolean peersAreSlow = !spared && peers.contains(Pace.SLOW);
-        if (serves
-                && isLate(result)
-                && (peersAreSlow || isOnlySurvivor(backend))
-                && now.isBefore(earlier.first().plus(PATIENCE))) {
-            String why = "busy: its checks time out, and the other backends are " + (peersAreSlow ? "as slow" : "down");
-            return before.serving(new State.Busy(false), result, now, DecidingRule.BUSY, why);
+        return excuse(backend, !spared && peers.contains(Pace.SLOW), earlier.first(), now)
+                .filter(_ -> serves && isLate(result))
+                .map(why -> before.serving(
+                        new State.Busy(false), result, now, DecidingRule.BUSY, "busy: its checks time out, " + why))
+                .orElse(judged);
+    }
+
+    /** Returns why a backend that has been silent since that time may stay a little longer. */
+    private Optional<String> excuse(Backend backend, boolean peersAreSlow, Instant since, Instant now) {
+        if ((peersAreSlow || isOnlySurvivor(backend)) && now.isBefore(since.plus(PATIENCE))) {
+            return Optional.of("and the other backends are " + (peersAreSlow ? "as slow" : "down"));
         }
-        return judged;
+        // Otherwise a backend whose queue fills at once would go out and come back for as long as the peak lasts.
+        return Optional.ofNullable(queuedAt.get(backend.id()))
+                .filter(at ->
+                        Duration.between(at, since).abs().compareTo(PATIENCE) < 0 && now.isBefore(since.plus(SILENCE)))
+                .map(_ -> "and it answered late a moment ago");
     }
 
     /** Such a backend has the load of all, and taking it out would leave the pool empty. */
@@ -181,7 +201,10 @@ final class BusyWatch {
         if (awaited.add(backend.id())) {
             var _ = checks.passesWithin(backend, PATIENCE).whenComplete((passed, _) -> {
                 if (Boolean.TRUE.equals(passed)) {
-                    answered(backend.id(), now);
+                    noteLife(backend.id(), now);
+                    if (clock.instant().isBefore(now.plus(SILENCE))) {
+                        queuedAt.put(backend.id(), now);
+                    }
                 }
                 awaited.remove(backend.id());
             });
