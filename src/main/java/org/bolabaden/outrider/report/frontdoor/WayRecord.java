@@ -258,6 +258,10 @@ final class WayRecord {
         failure = null;
         pageless = false;
         requests.continueAs(Round.REST);
+        if (shown.result() == Result.FAILED) {
+            // The counters still show the outage's errors. The next probe that they bring on must not hide this answer.
+            shown = evidence(now);
+        }
     }
 
     private void fail(OwnVisit visit, VisitAnswer answer, Instant now) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ record Interruption(
         FleetNode entry,
         int afterSeconds) {
     private static final int MIN_SECONDS = 5;
-    private static final int SECONDS_FOR_THE_RECOVERY = 160;
+    private static final int SECONDS_FOR_THE_RECOVERY = 200;
 
     /** Adds the site to the fleet. Half of the failures are error pages, and a third of those over a minute flap. */
     static Interruption draw(SiteFleet fleet, List<Breakdown> kinds, int maxSeconds, Random random) {
@@ -84,7 +85,11 @@ record Interruption(
             breakdown.end(copy);
             turns.add(Instant.now());
         });
-        Time.pass(SECONDS_FOR_THE_RECOVERY);
+        BooleanSupplier recovered =
+                () -> !times(fleet, message -> message.clears(site.host())).isEmpty();
+        Time.within(SECONDS_FOR_THE_RECOVERY, recovered);
+        // A second node's message would follow within this time.
+        Time.pass(10);
         Outage outage = new Outage(
                 turns.getFirst(),
                 turns.getLast(),

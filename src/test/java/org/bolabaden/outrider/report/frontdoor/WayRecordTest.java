@@ -513,4 +513,17 @@ class WayRecordTest {
 
         assertThat(run(20, NO_DATABASE)).endsWith(Result.FAILED);
     }
+
+    @Test
+    void theFirstGoodAnswerEndsAnOutageWhoseErrorsAreStillBeingCounted() {
+        start(OWN);
+        run(100, BAD_GATEWAY);
+        now = now.plusSeconds(3);
+
+        record.next(now).orElseThrow();
+        record.take(SERVED, now);
+        record.count(new VisitorCounts(0, 2), now);
+
+        assertThat(record.evidence(now).result()).isEqualTo(Result.ANSWERED);
+    }
 }
