@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 
-/** One HAProxy of {@link HaproxyAloneIT}, and a client for each of its {@code listen} sections. */
+/** One HAProxy of {@link FixedKinds}, and a client for each of its {@code listen} sections. */
 final class ComparedHaproxy implements AutoCloseable {
     static final String FAILED = "failed";
     static final String WRITTEN = "written";

@@ -14,22 +14,18 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three HAProxies have the same hand-written file. One runs alone, one has an Outrider whose services.yaml lists the servers, and one is
+ * Compares what is not drawn: Redis with Sentinel, resolvers, tracking, and checks that only Outrider has.
+ *
+ * <p>Three HAProxies have the same hand-written file. One runs alone, one has an Outrider whose services.yaml lists the servers, and one is
  * followed by {@code --haproxy}. Whenever all have settled, each serves whatever the first serves. The one exception is a kill beside HAProxy 2.6, for the servers of which the status has
  * warned.
  *
  * <p>In each round Outrider starts, and is then killed or stopped. Servers die, fall sick and recover before and after
  * that. {@code -Doutrider.alone.rounds=10} runs more rounds, and {@code -Doutrider.alone.seed=7} others.
  */
-@Execution(ExecutionMode.CONCURRENT)
-class HaproxyAloneIT {
+public final class FixedKinds {
     private static final int ROUNDS = Integer.getInteger("outrider.alone.rounds", 2);
     private static final long SEED = Long.getLong("outrider.alone.seed", 1);
     // This is longer than the checks of either side need for a verdict.
@@ -39,12 +35,9 @@ class HaproxyAloneIT {
     private static final Set<String> BEYOND_CHECKS =
             Set.of("no-check", "weight-zero", "redis-no-check", "redis-rise-one", "redis-fast-check", "redis-tracking");
 
-    @TempDir
-    Path directory;
+    private FixedKinds() {}
 
-    @ParameterizedTest
-    @EnumSource(names = {"V2_6", "V3_4"})
-    void oursServesWhateverHaproxyAloneServes(HaproxyVersion version) throws Exception {
+    public static void compare(HaproxyVersion version, Path directory) throws Exception {
         try (ComparedServers servers = new ComparedServers(directory)) {
             servers.start();
             try (ComparedHaproxy alone = new ComparedHaproxy(version, servers.file("haproxy.cfg"));

@@ -1,0 +1,113 @@
+package org.bolabaden.outrider.alone;
+
+import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+
+/** The differences from HAProxy alone that are no finding. Each has its words in docs/limits.md. */
+enum Allowed {
+    EJECTED_SERVER_WAITS("can wait up to five minutes for its next try") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.behaviours(server, 0, at).anyMatch(Behaviour::failsClients)
+                    && history.reported(
+                            server,
+                            "backend_ejected",
+                            "backend_readmitted",
+                            at - history.backend.check().longestRise() - StateRules.SLACK,
+                            at);
+        }
+    },
+    TRIAL_AFTER_ERRORS("A page that fails at all servers can cost a healthy server most of its weight") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return at < history.round.stoppedAt
+                    && history.requests(at - 100, at)
+                            .anyMatch(request -> request.brokenPage() || request.ours() == Outcome.FAILED)
+                    && history.events(server)
+                            .anyMatch(event -> event.path("reason").asText().startsWith("on trial")
+                                    && history.round.timeOf(event) <= at + 1
+                                    && history.round.timeOf(event) > at - 70);
+        }
+    },
+    WEIGHTS_OUTLAST_A_KILL("the weights of a killed Outrider stay until it starts again") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            Scenario scenario = history.round.scenario;
+            return at < history.round.stoppedAt
+                    && history.samples(at - StateRules.SLACK, at).anyMatch(sample -> !sample.running())
+                    && (scenario.version() == HaproxyVersion.V2_6
+                            || scenario.kill()
+                                    .filter(kill -> history.round.reloaded(kill.at(), kill.at()))
+                                    .isPresent());
+        }
+    },
+    SMALL_WEIGHT_IS_MISTAKEN("Outrider may undo any other weight") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.commands(0, at)
+                    .filter(command -> command.server() == server && command.setsWeight())
+                    .anyMatch(command -> {
+                        History.Sample next =
+                                history.samples(command.at(), at).findFirst().orElseThrow();
+                        int weight = next.alone().get(server).weight();
+                        return weight > 0
+                                && (weight < 10 || weight % 5 != 0)
+                                && history.samples(command.at() - 2, next.at()).anyMatch(History.Sample::isScaled)
+                                && (history.samples(command.at(), command.at() + 2)
+                                                .anyMatch(sample -> !sample.running())
+                                        || history.round.reloaded(command.at(), command.at() + 2));
+                    });
+        }
+    },
+    OPERATOR_HAS_SET_A_WEIGHT("that you have set on the socket") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.commands(0, at)
+                    .anyMatch(command ->
+                            command.setsWeight() && !command.arguments().equals("weight 0"));
+        }
+    },
+    UNCHECKED_SERVER_IS_DAMPED("A listed server without `check` in haproxy.cfg gets flap damping") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.round.scenario.mode() == Scenario.Mode.LISTED
+                    && history.backend.check().form() == CheckForm.NONE
+                    && history.reported(server, "backend_held", "backend_released", at - StateRules.SLACK, at);
+        }
+    },
+    STATUS_COUNTS_ANEW("can miss that for some seconds after a server goes in or out") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            Predicate<History.Sample> in = sample -> sample.ours().get(server).serves();
+            return history.samples(at - 15, at).anyMatch(in)
+                    && !history.samples(at - 15, at).allMatch(in);
+        }
+    },
+    STATUS_RECOVERS_LATE("can call it down for up to a minute after its recovery") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.behaviours(server, at - 60, at).anyMatch(Behaviour::failsClients);
+        }
+    },
+    UNWRITTEN_FALL("If haproxy.cfg has no `fall`") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            return history.backend.check().fall() == 0 && history.round.scenario.mode() == Scenario.Mode.LISTED;
+        }
+    };
+
+    final String documented;
+
+    Allowed(String documented) {
+        this.documented = documented;
+    }
+
+    abstract boolean applies(History history, int server, double at);
+
+    /** Whether a server that has recovered may still be out. */
+    static boolean staysOut(History history, int server, double at) {
+        return at < history.round.stoppedAt
+                && (EJECTED_SERVER_WAITS.applies(history, server, at)
+                        || UNCHECKED_SERVER_IS_DAMPED.applies(history, server, at));
+    }
+}

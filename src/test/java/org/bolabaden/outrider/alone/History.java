@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.alone;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What has happened to one backend, with the real times, which on a busy machine are later than its story's. */
+final class History {
+    final RoundLog round;
+    final Story story;
+    final DrawnBackend backend;
+    final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+    final List<Sample> samples = new ArrayList<>();
+    final List<Change> changes = new ArrayList<>();
+    final List<Story.Command> commands = new ArrayList<>();
+
+    record Request(double at, boolean brokenPage, Outcome alone, Outcome ours) {}
+
+    record Change(double at, int server, Behaviour behaviour) {}
+
+    /** The servers in both HAProxies, and whether Outrider runs. */
+    record Sample(double at, boolean running, List<ServerRow> alone, List<ServerRow> ours) {
+        /** Returns by what factor Outrider has changed the server's weight. */
+        double scale(int server) {
+            return (double) ours.get(server).weight() / alone.get(server).weight();
+        }
+
+        boolean isScaled() {
+            return IntStream.range(0, ours.size())
+                    .anyMatch(server -> scale(server) != 1 && ours.get(server).weight() > 0);
+        }
+
+        boolean bothUse(int server) {
+            return alone.get(server).serves() && ours.get(server).serves();
+        }
+    }
+
+    History(RoundLog round, Story story) {
+        this.round = round;
+        this.story = story;
+        this.backend = story.backend();
+    }
+
+    Behaviour behaviour(int server, double at) {
+        return changes.reversed().stream()
+                .filter(change -> change.server() == server && change.at() <= at)
+                .map(Change::behaviour)
+                .findFirst()
+                .orElse(Behaviour.HEALTHY);
+    }
+
+    Stream<Behaviour> behaviours(int server, double from, double to) {
+        return Stream.concat(
+                Stream.of(behaviour(server, from)),
+                changes.stream()
+                        .filter(change -> change.server() == server && change.at() > from && change.at() <= to)
+                        .map(Change::behaviour));
+    }
+
+    boolean wasHealthy(int server, double from, double to) {
+        return behaviours(server, from, to).allMatch(Behaviour.HEALTHY::equals);
+    }
+
+    Stream<Sample> samples(double from, double to) {
+        return samples.stream().filter(sample -> sample.at() >= from && sample.at() <= to);
+    }
+
+    /** Whether all samples of that time agree with the claim. Too few samples prove nothing. */
+    boolean throughout(double from, double to, Predicate<Sample> claim) {
+        return samples(from, to).allMatch(claim) && samples(from, to).count() >= to - from;
+    }
+
+    Stream<Request> requests(double from, double to) {
+        return requests.stream().filter(request -> request.at() >= from && request.at() < to);
+    }
+
+    Stream<Story.Command> commands(double from, double to) {
+        return commands.stream().filter(command -> command.at() >= from && command.at() <= to);
+    }
+
+    Stream<JsonNode> events() {
+        return round.events.stream()
+                .filter(event -> event.path("service").asText().equals(backend.name()));
+    }
+
+    Stream<JsonNode> events(int server) {
+        return events().filter(event -> event.path("backend").asText().startsWith(backend.address(server)));
+    }
+
+    /** Whether an event of Outrider's had begun a condition of the server by {@code to}, and none had ended it by {@code from}. */
+    boolean reported(int server, String begin, String end, double from, double to) {
+        return events(server)
+                .filter(event ->
+                        round.timeOf(event) <= (event.path("event").asText().equals(begin) ? to : from))
+                .map(event -> event.path("event").asText())
+                .filter(name -> name.equals(begin) || name.equals(end))
+                .reduce(end, (earlier, later) -> later)
+                .equals(begin);
+    }
+
+    /** Describes the first sample and server at which a rule is broken. */
+    Optional<String> first(BiPredicate<Sample, Integer> broken) {
+        return samples.stream()
+                .flatMap(sample -> backend.eachServer()
+                        .filter(server -> broken.test(sample, server))
+                        .mapToObj(server -> "s%d at %.1f s: ours %s, alone %s"
+                                .formatted(server, sample.at(), sample.ours(), sample.alone())))
+                .findFirst();
+    }
+}

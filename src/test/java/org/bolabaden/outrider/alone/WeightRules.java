@@ -1,0 +1,99 @@
+package org.bolabaden.outrider.alone;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Judges the weights. */
+final class WeightRules {
+    private static final double TIME_TO_LOWER = 20;
+    private static final double TIME_TO_RESTORE = 35;
+    private static final double LASTING = 8;
+    // A slow server keeps about one request a second, so only one that had more must lose weight.
+    private static final double MIN_RATE = 2.5;
+
+    private WeightRules() {}
+
+    /** The operator's weight is the one that HAProxy alone has, where that is not the file's. */
+    static Optional<String> operatorOverruled(History history) {
+        List<ServerRow> file = history.samples.getFirst().alone();
+        return history.first((sample, server) -> {
+            Predicate<History.Sample> overruled =
+                    one -> one.alone().get(server).weight() != file.get(server).weight()
+                            && one.alone().get(server).weight()
+                                    != one.ours().get(server).weight();
+            return overruled.test(sample)
+                    && !Allowed.SMALL_WEIGHT_IS_MISTAKEN.applies(history, server, sample.at())
+                    && history.throughout(sample.at() - 2, sample.at(), overruled);
+        });
+    }
+
+    static Optional<String> changedByObserver(History history) {
+        return history.first((sample, server) -> history.round.scenario.mode() == Scenario.Mode.OBSERVE
+                && (sample.ours().get(server).weight()
+                                != sample.alone().get(server).weight()
+                        || sample.ours().get(server).drain()
+                                != sample.alone().get(server).drain()
+                        || sample.ours().get(server).maintenance()
+                                != sample.alone().get(server).maintenance()));
+    }
+
+    /** A healthy server has under a quarter of its share, as in a pool that is half scaled. */
+    static Optional<String> healthyButStarved(History history) {
+        return history.first((sample, server) -> isBelow(history, sample, server, 0.25)
+                && history.wasHealthy(server, sample.at() - TIME_TO_RESTORE, sample.at())
+                && !history.round.paused(sample.at() - TIME_TO_RESTORE, sample.at())
+                && !Allowed.TRIAL_AFTER_ERRORS.applies(history, server, sample.at())
+                && !Allowed.WEIGHTS_OUTLAST_A_KILL.applies(history, server, sample.at())
+                && history.backend
+                        .eachServer()
+                        .noneMatch(any -> Allowed.SMALL_WEIGHT_IS_MISTAKEN.applies(history, any, sample.at()))
+                && !Allowed.staysOut(history, server, sample.at())
+                && history.throughout(
+                        sample.at() - LASTING, sample.at(), earlier -> isBelow(history, earlier, server, 0.25)));
+    }
+
+    /** The only bad server of a pool with enough clients has kept most of its weight. */
+    static Optional<String> keepsItsLoad(History history, Behaviour bad, Outcome felt) {
+        if (!history.backend.canBeWeighted() || history.round.scenario.mode() == Scenario.Mode.OBSERVE) {
+            return Optional.empty();
+        }
+        return history.first((sample, server) -> {
+            double to = sample.at();
+            double from = to - TIME_TO_LOWER;
+            return history.behaviours(server, from, to).allMatch(bad::equals)
+                    && history.throughout(
+                            to - LASTING, to, one -> one.bothUse(server) && !isBelow(history, one, server, 0.7))
+                    && history.backend
+                            .eachServer()
+                            .allMatch(other -> other == server || history.wasHealthy(other, from - LASTING, to))
+                    && history.throughout(
+                            from,
+                            to,
+                            one -> one.running()
+                                    && peers(history, one, server).findAny().isPresent())
+                    && Stream.of(felt, Outcome.SERVED)
+                            .allMatch(outcome -> history.requests(from, to)
+                                            .filter(request -> request.alone() == outcome)
+                                            .count()
+                                    >= MIN_RATE * TIME_TO_LOWER)
+                    && !history.round.paused(from, to)
+                    && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to);
+        });
+    }
+
+    private static boolean isBelow(History history, History.Sample sample, int server, double share) {
+        return sample.bothUse(server)
+                && peers(history, sample, server).anyMatch(peer -> sample.scale(server) < share * sample.scale(peer));
+    }
+
+    private static IntStream peers(History history, History.Sample sample, int server) {
+        return history.backend
+                .eachServer()
+                .filter(other -> other != server
+                        && sample.bothUse(other)
+                        && history.backend.isBackup(other) == history.backend.isBackup(server));
+    }
+}
