@@ -1,8 +1,13 @@
 package org.bolabaden.outrider.alone;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.blackbox.FixedKinds;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -14,6 +19,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HaproxyAloneIT {
     @TempDir
     Path directory;
+
+    @Test
+    void drawnBackendsFareNoWorseThanWithHaproxyAlone() {
+        // These seeds have each mode and each HAProxy.
+        List<Scenario> scenarios = List.of(
+                Scenario.draw(1, IntStream.range(0, 24)),
+                Scenario.draw(18, IntStream.range(0, 12)),
+                Scenario.draw(29, IntStream.range(0, 6)));
+
+        assertThat(new Comparison(directory, scenarios.size()).confirmedFindings(scenarios))
+                .isEmpty();
+    }
 
     @ParameterizedTest
     @EnumSource(names = {"V2_6", "V3_4"})
