@@ -75,12 +75,13 @@ enum Allowed {
                     && history.reported(server, "backend_held", "backend_released", at - StateRules.SLACK, at);
         }
     },
-    STATUS_COUNTS_ANEW("can miss that for some seconds after a server goes in or out") {
+    STATUS_COUNTS_ANEW("can miss that for some seconds after a reload, or after a server goes in or out") {
         @Override
         boolean applies(History history, int server, double at) {
             Predicate<History.Sample> in = sample -> sample.ours().get(server).serves();
-            return history.samples(at - 15, at).anyMatch(in)
-                    && !history.samples(at - 15, at).allMatch(in);
+            return history.round.reloaded(at - 10, at)
+                    || (history.samples(at - 15, at).anyMatch(in)
+                            && !history.samples(at - 15, at).allMatch(in));
         }
     },
     STATUS_RECOVERS_LATE("can call it down for up to a minute after its recovery") {

@@ -54,6 +54,19 @@ final class RecentOutcomes {
         return sum;
     }
 
+    /** Sums the outcomes of the others during the time that the backend's {@link #latest} requests cover. */
+    Outcomes alongside(int requests, BackendId backend, Set<BackendId> others) {
+        long covered = 0;
+        Instant first = Instant.MAX;
+        for (Sample sample : newestFirst) {
+            if (covered < requests && sample.backends().equals(Set.of(backend))) {
+                covered += sample.outcomes().requests();
+                first = sample.at();
+            }
+        }
+        return since(first.minusNanos(1), others);
+    }
+
     /** Sums the backends' readings after that time. */
     Outcomes since(Instant time, Set<BackendId> backends) {
         return newestFirst.stream()

@@ -195,8 +195,12 @@ final class ServiceWatch {
 
     private Optional<Suspicion> trial(BackendId backend, Set<BackendId> trusted, Instant now) {
         Outcomes own = recent.latest(LATEST, Set.of(backend));
+        // After errors at all servers, each one's latest requests still show them for a while.
         boolean worse = isSuspicious(own)
-                && own.badShare() > 2 * recent.latest(LATEST, trusted).badShare();
+                && recent.since(now.minus(SETTLING), Set.of(backend)).bad() > 0
+                && own.badShare() > 2 * recent.latest(LATEST, trusted).badShare()
+                && own.badShare()
+                        > 2 * recent.alongside(LATEST, backend, trusted).badShare();
         // Long polls that begin together look like a hang, but only for a moment.
         boolean lasting = own.failed() > 0
                 || own.answered() == 0

@@ -89,6 +89,17 @@ class ServiceWatchTest {
     }
 
     @Test
+    void anOutageOfAllServersPutsNoneOnTrialWhenItEnds() {
+        SimulatedSite three = new SimulatedSite(SICK, TWIN, THIRD);
+        three.run(100, 1, (_, _) -> true);
+
+        for (int second = 0; second < 40; second++) {
+            three.run(1, 1, (_, _) -> false);
+            assertThat(three.report().suspicions()).isEmpty();
+        }
+    }
+
+    @Test
     void aBackendThatDiesIsLeftToItsCheck() {
         site.frontPageFailsAt(SICK);
 
