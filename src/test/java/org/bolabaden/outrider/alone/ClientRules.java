@@ -38,7 +38,12 @@ final class ClientRules {
 
     private static boolean isSteady(History history, double at) {
         double phase = history.backend.check().phase();
-        return !history.round.reloaded(at - phase, at)
+        // Beside an observer, only the phases of the two HAProxies' own checks make their states differ.
+        boolean byChance = history.round.scenario.mode() == Scenario.Mode.OBSERVE
+                && history.samples(at - phase, at + phase)
+                        .anyMatch(sample -> !sample.ours().equals(sample.alone()));
+        return !byChance
+                && !history.round.reloaded(at - phase, at)
                 && history.samples(at - phase, at + phase)
                                 .map(History.Sample::alone)
                                 .distinct()

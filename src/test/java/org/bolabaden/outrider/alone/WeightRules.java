@@ -72,8 +72,7 @@ final class WeightRules {
                     && history.throughout(
                             from,
                             to,
-                            one -> one.running()
-                                    && peers(history, one, server).findAny().isPresent())
+                            one -> one.running() && peers(history, one, server).anyMatch(peer -> !isCanary(one, peer)))
                     && Stream.of(felt, Outcome.SERVED)
                             .allMatch(outcome -> history.requests(from, to)
                                             .filter(request -> request.alone() == outcome)
@@ -82,6 +81,13 @@ final class WeightRules {
                     && !history.round.paused(from, to)
                     && !Allowed.OPERATOR_HAS_SET_A_WEIGHT.applies(history, server, to);
         });
+    }
+
+    /** The manual promises no weights beside a server with less than half the highest weight. */
+    private static boolean isCanary(History.Sample sample, int server) {
+        return sample.alone().stream()
+                .anyMatch(
+                        other -> other.weight() > 2 * sample.alone().get(server).weight());
     }
 
     private static boolean isBelow(History history, History.Sample sample, int server, double share) {

@@ -7,19 +7,28 @@ import org.bolabaden.outrider.apply.haproxy.socket.TableRow;
  *
  * @param attempts each try of a request
  * @param retried the attempts that HAProxy has repeated, here or at another server; they have no status code
+ * @param redispatched those of them that went to another server
  * @param informational responses of 1xx: 101 is a WebSocket's only response, while 100 and 103 precede another
  * @param answered responses of 2xx to 4xx
  * @param invalid responses whose status has no class
  * @param aborted requests whose client has left, before or after the response began
  */
 public record HttpCounters(
-        long attempts, long retried, long informational, long answered, long failed, long invalid, long aborted) {
-    static final HttpCounters NONE = new HttpCounters(0, 0, 0, 0, 0, 0, 0);
+        long attempts,
+        long retried,
+        long redispatched,
+        long informational,
+        long answered,
+        long failed,
+        long invalid,
+        long aborted) {
+    static final HttpCounters NONE = new HttpCounters(0, 0, 0, 0, 0, 0, 0, 0);
 
     static HttpCounters of(TableRow row) {
         return new HttpCounters(
                 row.number("stot"),
                 row.number("wretr") + row.number("wredis"),
+                row.number("wredis"),
                 row.number("hrsp_1xx"),
                 row.number("hrsp_2xx") + row.number("hrsp_3xx") + row.number("hrsp_4xx"),
                 row.number("hrsp_5xx") + row.number("eresp") + row.number("econ"),
@@ -31,6 +40,7 @@ public record HttpCounters(
         return new HttpCounters(
                 attempts - earlier.attempts,
                 retried - earlier.retried,
+                redispatched - earlier.redispatched,
                 informational - earlier.informational,
                 answered - earlier.answered,
                 failed - earlier.failed,

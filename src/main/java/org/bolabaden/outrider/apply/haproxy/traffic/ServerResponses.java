@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Published;
@@ -14,6 +15,7 @@ final class ServerResponses {
     private final TrafficListener listener;
     private final Published<Optional<Map<BackendId, ResponseCounts>>> counts = new Published<>(Optional.empty());
     private Map<String, ResponseCounts> byServer = Map.of();
+    private final RedispatchedFailures redispatched = new RedispatchedFailures();
     private Instant lastAt = Instant.EPOCH;
 
     ServerResponses(TrafficListener listener) {
@@ -29,6 +31,7 @@ final class ServerResponses {
             Instant at) {
         Map<BackendId, ResponseCounts> byBackend = new HashMap<>();
         Map<String, ResponseCounts> totals = new HashMap<>();
+        Set<String> excused = redispatched.excused(grown(earlier, now), at);
         now.forEach((server, counters) -> {
             BackendId backend = counters.responses().equals(HttpCounters.NONE) ? null : bound.get(server);
             if (backend != null) {
@@ -37,6 +40,12 @@ final class ServerResponses {
                 ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
                 ResponseCounts total =
                         counters.addTo(old, anew ? ServerCounters.NONE : before, HopNames.isOne(server), threadGroups);
+                if (excused.contains(server)
+                        && (total.failed() > old.failed()
+                                || total.times().rejections() > old.times().rejections())) {
+                    total = new ResponseCounts(
+                            total.answered(), old.failed(), total.abandoned(), total.waiting(), old.times());
+                }
                 if (total.answered() > old.answered()) {
                     listener.answered(backend, lastAt);
                 }
@@ -48,6 +57,20 @@ final class ServerResponses {
         lastAt = at;
         counts.set(now.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(byBackend));
         listener.counted();
+    }
+
+    /** The PROXY hop is left out, since it counts each retry against the server that caused it. */
+    private static Map<String, HttpCounters> grown(
+            Map<String, ServerCounters> earlier, Map<String, ServerCounters> now) {
+        Map<String, HttpCounters> grown = new HashMap<>();
+        now.forEach((server, counters) -> {
+            HttpCounters after = counters.responses();
+            if (!after.equals(HttpCounters.NONE) && !HopNames.isOne(server)) {
+                HttpCounters before = earlier.getOrDefault(server, counters).responses();
+                grown.put(server, after.isBelow(before) ? after : after.since(before));
+            }
+        });
+        return grown;
     }
 
     /** Returns the counts of the backends that have had HTTP requests; empty without a reading. */

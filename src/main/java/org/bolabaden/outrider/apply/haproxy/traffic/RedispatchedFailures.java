@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a server from being blamed for requests that had failed at its peers before.
+ *
+ * <p>With {@code retry-on} and {@code option redispatch}, HAProxy counts a page that fails everywhere at the server of the last attempt,
+ * with the latency of all attempts. A server with little weight gets hardly any other request, and would look broken for good. So such
+ * errors count against no server, as long as they are few among the backend's requests. Not thread-safe.
+ */
+final class RedispatchedFailures {
+    private static final Duration ONE_REQUEST = Duration.ofSeconds(3);
+    private static final double REMEMBERED_REQUESTS = 30;
+    // This is below the share of failures that the status reports, and that one broken server of five causes.
+    private static final double USUAL_SHARE = 0.15;
+
+    private final Map<String, Instant> redispatchedAt = new HashMap<>();
+    private final Map<String, Double> failedShares = new HashMap<>();
+
+    /** Takes the growth of the counters by {@code backend/server}, and returns the servers whose latest errors may not be their own. */
+    Set<String> excused(Map<String, HttpCounters> grown, Instant now) {
+        redispatchedAt.values().removeIf(at -> Duration.between(at, now).abs().compareTo(ONE_REQUEST) > 0);
+        Map<String, List<String>> backends =
+                grown.keySet().stream().collect(Collectors.groupingBy(RedispatchedFailures::backend));
+        failedShares.keySet().retainAll(backends.keySet());
+        grown.forEach((server, counters) -> {
+            if (counters.redispatched() > 0) {
+                redispatchedAt.put(server, now);
+            }
+        });
+        Set<String> excused = new HashSet<>();
+        backends.forEach((backend, servers) -> {
+            if (failedShare(backend, servers.stream().map(grown::get).toList()) < USUAL_SHARE) {
+                List<String> handingOn = servers.stream()
+                        .filter(redispatchedAt::containsKey)
+                        .limit(2)
+                        .toList();
+                servers.stream()
+                        .filter(server -> handingOn.stream().anyMatch(peer -> !peer.equals(server)))
+                        .forEach(excused::add);
+            }
+        });
+        return excused;
+    }
+
+    private static String backend(String server) {
+        return server.substring(0, server.indexOf('/'));
+    }
+
+    private double failedShare(String backend, List<HttpCounters> grown) {
+        double failed = grown.stream().mapToDouble(HttpCounters::failed).sum();
+        double ended =
+                failed + grown.stream().mapToDouble(HttpCounters::answered).sum();
+        double kept = Math.exp(-ended / REMEMBERED_REQUESTS);
+        double share = kept * failedShares.getOrDefault(backend, 0.0) + (1 - kept) * failed / Math.max(1, ended);
+        failedShares.put(backend, share);
+        return share;
+    }
+}

@@ -1,0 +1,22 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RedispatchedFailuresTest {
+    @ParameterizedTest
+    @CsvSource({"4, 4, true", "0, 4, false", "50, 50, false"})
+    void aFewRequestsThatAPeerHandedOnDoNotCountAgainstTheLastServer(int handedOn, int failed, boolean excused) {
+        Map<String, HttpCounters> grown = Map.of(
+                "web/large", new HttpCounters(100 + handedOn, handedOn, handedOn, 0, 100, 0, 0, 0),
+                "web/small", new HttpCounters(2 * failed, failed, failed, 0, 0, failed, 0, 0),
+                "other/one", new HttpCounters(9, 9, 9, 0, 0, 0, 0, 0));
+
+        assertThat(new RedispatchedFailures().excused(grown, Instant.EPOCH).contains("web/small"))
+                .isEqualTo(excused);
+    }
+}
