@@ -49,7 +49,9 @@ record WayJudge(
         if (visitors.areLost()) {
             return VisitRemedies.ofLostVisitors(way);
         }
-        return errors.filter(measured -> measured.answered() && !requestFails)
+        // Errors that are shown stay so while the probe's failure is being confirmed.
+        boolean confirming = shown.result() == Result.ERRORS && asked.result() == Result.PENDING;
+        return errors.filter(measured -> measured.answered() && (!requestFails || confirming))
                 .map(measured -> VisitRemedies.ofErrors(way, measured))
                 .orElse(asked);
     }

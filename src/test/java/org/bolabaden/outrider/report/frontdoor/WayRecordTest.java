@@ -176,6 +176,23 @@ class WayRecordTest {
     }
 
     @Test
+    void errorsThatBecomeAnOutageAreShownWithoutAGap() {
+        start(OWN);
+        record.count(new VisitorCounts(0, 12), now);
+        record.measure(ALL_FAIL, now);
+        assertThat(run(2, SERVED)).containsOnly(Result.ERRORS);
+
+        List<Result> shown = new ArrayList<>();
+        for (int turn = 2; turn < 15; turn++) {
+            record.count(new VisitorCounts(0, 12L * turn), now);
+            record.measure(ALL_FAIL, now);
+            shown.addAll(run(2, REFUSED));
+        }
+
+        assertThat(shown).containsOnly(Result.ERRORS, Result.FAILED);
+    }
+
+    @Test
     void aBrokenLinkIsNoOutageHoweverOftenItIsAskedFor() {
         start(OWN);
 
