@@ -167,7 +167,11 @@ class DemoIT {
         assertThat(printed()).endsWith("Stopping the nodes.\n");
         assertThat(printed().lines().filter(line -> line.contains(" died")))
                 .allMatch(line -> line.contains("container-demo@node1"));
-        assertThat(wiki).contains("uptime: 100.0 % in 24 hours");
+        // On a busy machine Traefik gets the site's first router seconds late, which is real downtime.
+        boolean startedLate = Files.readAllLines(directory.resolve("node2/outrider.log")).stream()
+                .takeWhile(line -> !line.contains("backend_down"))
+                .anyMatch(line -> line.contains("wiki.local has no router in Traefik"));
+        assertThat(wiki).contains(startedLate ? "no incident so far" : "uptime: 100.0 % in 24 hours");
     }
 
     @Test
