@@ -11,7 +11,7 @@ import org.bolabaden.outrider.blackbox.Sidecar;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 
-/** The first receiver of docs/status.md#get-a-message-on-your-phone, with an ntfy server on each node's loopback. */
+/** The first receiver of docs/status.md#alerting, with an ntfy server on each node's loopback. */
 final class Phone {
     // The limit would hold back the end of an alarm, for which the next round waits.
     static final String SETTING =
