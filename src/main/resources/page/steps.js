@@ -24,7 +24,7 @@ export async function fetchSteps(name) {
 export function steps(visit) {
   if (!visit) return [];
   return [
-    el("h3", {}, `A visitor of ${visit.name} at this node`),
+    el("h3", {}, `A request for ${visit.name} at this node`),
     el("ol", { class: "plain steps" }, visit.steps.map(({ step, result, text, next }) =>
       el("li", {}, el("span", { "data-kind": RESULTS[result].kind }, `${RESULTS[result].sign} ${STEPS[step]}`), `: ${text}`, next && el("p", {}, `→ ${next}`)))),
   ];

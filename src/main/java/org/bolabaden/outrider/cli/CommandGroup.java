@@ -74,7 +74,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     ForgetPrimaryCommand.class),
             of("Certificates, DNS and notifications", CertificatesCommand.class, DnsCommand.class, NotifyCommand.class),
             of(
-                    "Nodes that the installer has made",
+                    "Installed nodes",
                     NodeCommand.class,
                     HostCommand.Upgrade.class,
                     HostCommand.Backup.class,

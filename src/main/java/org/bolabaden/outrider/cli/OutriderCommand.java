@@ -18,13 +18,13 @@ import picocli.CommandLine.ScopeType;
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = VersionCommand.Provider.class,
-        description = "Runs beside HAProxy and Traefik, so that any node answers for any service.",
+        description = "Health checks, load balancing and failover for HAProxy and Traefik.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:all is well",
-            "1:what you asked about is unhealthy",
-            "2:wrong usage or configuration, or the sidecar does not answer"
+            "1:a service, backend or node is unhealthy",
+            "2:invalid usage or configuration, or the sidecar is unreachable"
         })
 public final class OutriderCommand extends BaseCommand {
 

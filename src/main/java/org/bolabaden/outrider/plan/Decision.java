@@ -25,7 +25,7 @@ record Decision(Candidate server, ServerRule rule) {
     ServerPlan serve() {
         return ready(server.pool()
                 .shared()
-                .map(why -> "healthy, shares the visitors because " + why)
+                .map(why -> "healthy, shares the load because " + why)
                 .orElseGet(this::place));
     }
 

@@ -103,7 +103,7 @@ public final class HealthEventReporter implements Stage {
             if (panicked != service.panic().isPresent()) {
                 Event event = service.panic()
                         .map(why -> Event.warn("panic").reason(why + "; those that are down serve as if they were up"))
-                        .orElseGet(() -> Event.info("panic_ended").reason("verdicts are believed again"))
+                        .orElseGet(() -> Event.info("panic_ended").reason("health check results apply again"))
                         .service(name);
                 events.emit(service.allMuted().map(event::muted).orElse(event));
             }

@@ -60,7 +60,7 @@ final class OneAtATime {
                 + service.turn()
                         .map(turn -> ": "
                                 + turn.node()
-                                        .map(node -> "the copy on " + node + " has the turn")
+                                        .map(node -> "the copy on " + node + " is active")
                                         .orElse(turn.whyNone()))
                         .orElse("");
     }
@@ -77,7 +77,7 @@ final class OneAtATime {
         return server.overruled(
                 ServerRule.TURN,
                 Admin.READY,
-                "serves all visitors: one copy at a time, and it is the first that can",
+                "serves all clients: one copy at a time, and it is the first available",
                 server.admin() == Admin.READY ? server.handling() : Handling.PLAIN);
     }
 

@@ -69,7 +69,7 @@ final class WeightEvents {
         BackendId id = server.backend().id();
         if (server.share().isEmpty()) {
             return Optional.ofNullable(last)
-                    .map(was -> event(id, was.weight(), weights.now(), "it has its whole share again"));
+                    .map(was -> event(id, was.weight(), weights.now(), "it has its full weight again"));
         }
         if (last != null && !last.isOutdatedBy(weights.now(), now)) {
             told.put(id, last);

@@ -85,14 +85,14 @@ final class ThreadWatchdog implements AutoCloseable {
     Map<String, String> faults() {
         return worker.heartbeat()
                 .fault(System.nanoTime())
-                .map(silent -> Map.of("watchdog", "has not looked at the others for a while"))
+                .map(silent -> Map.of("watchdog", "has not checked the other threads for a while"))
                 .orElse(stuck);
     }
 
     private Duration look() {
         Map<String, String> found = new TreeMap<>(stages.faults());
         if (!stages.sharing().isChecking()) {
-            found.put(PROBE_LOOP, "has not turned for a while");
+            found.put(PROBE_LOOP, "has made no progress for a while");
         }
         for (EventLoop loop : loops) {
             if (!loop.turns()) {
@@ -116,7 +116,7 @@ final class ThreadWatchdog implements AutoCloseable {
             stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + now.get(name)));
         }
         for (String name : changes.ended()) {
-            stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is at work again"));
+            stages.events().emit(Event.info("thread_unstuck").reason("thread " + name + " is running again"));
         }
     }
 

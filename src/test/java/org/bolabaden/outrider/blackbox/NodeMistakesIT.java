@@ -46,7 +46,7 @@ class NodeMistakesIT {
                             .formatted(copy.port()))
                     .start();
 
-            awaitStatus(one, "two machines may be called the same", "it is the sidecar of one", "Correct 'node:'");
+            awaitStatus(one, "two machines may have the same name", "it is the sidecar of one", "Correct 'node:'");
         }
     }
 

@@ -311,7 +311,7 @@ class PageIT {
 
         page.navigate(page.url().replaceFirst("[?#].*", "") + "?service=site.example");
 
-        shows(page.locator("#details"), "A visitor of site.example at this node");
+        shows(page.locator("#details"), "A request for site.example at this node");
         shows(page.locator("#details .steps li").last(), "✓ Container");
         assertThat(page.locator("#details .steps li").count()).isEqualTo(6);
         assertThat(window.complaints()).isEmpty();

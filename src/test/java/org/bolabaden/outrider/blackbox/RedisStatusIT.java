@@ -26,7 +26,7 @@ class RedisStatusIT {
 
             site.redis(1).kill();
 
-            awaitStatus(site, "no replica is fit");
+            awaitStatus(site, "no replica is eligible");
             assertThat(Artefact.runIn(directory, "status").out()).contains("no failover of redis-main comes");
         }
     }

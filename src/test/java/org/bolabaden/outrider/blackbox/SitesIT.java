@@ -195,7 +195,7 @@ class SitesIT {
     void aFileOfLoginsThatIsMissingLetsNobodyInAndIsToldOf() {
         assertThat(node.get("locked.example.org/", "-u", "nobody:")).endsWith(" 401");
         assertThat(warnings)
-                .contains("no such file; nobody gets in", "users:3: is no login")
+                .contains("no such file; all clients are refused", "users:3: is no login")
                 .doesNotContain("in the clear", SECRET);
         node.sidecar.awaitEvent("login_unusable", event -> event.toString().contains("no such file"));
     }

@@ -155,7 +155,7 @@ class DemoIT {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(Artefact.runIn(directory.resolve("node1"), "discovered")
                                 .toString())
-                        .containsPattern("node3, http +PROXY, with the visitor's address")
+                        .containsPattern("node3, http +PROXY, with the client's address")
                         .doesNotContain("warning"));
         tryOut("sed", shown.get(2));
         tryOut("kill", shown.get(3));

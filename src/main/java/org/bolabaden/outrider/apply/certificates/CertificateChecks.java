@@ -24,7 +24,7 @@ final class CertificateChecks {
     static void requireServable(List<X509Certificate> chain, PrivateKey key) throws UnusableCertificateException {
         X509Certificate leaf = chain.getFirst();
         if (!List.of("RSA", "EC").contains(leaf.getPublicKey().getAlgorithm())) {
-            throw new UnusableCertificateException("the key is neither RSA nor EC, which browsers need; issue it anew");
+            throw new UnusableCertificateException("the key is neither RSA nor EC, which browsers need; reissue it");
         }
         if (!isPair(leaf.getPublicKey(), key)) {
             throw new UnusableCertificateException("the private key is not the key of this certificate");

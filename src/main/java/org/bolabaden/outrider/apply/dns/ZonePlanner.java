@@ -91,7 +91,7 @@ public final class ZonePlanner {
                 List.of(
                         own.isEmpty()
                                 ? new Change.Create(wish, Purpose.PUBLISH, "this node has no record here")
-                                : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address is another")));
+                                : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address has changed")));
     }
 
     /**
@@ -128,11 +128,11 @@ public final class ZonePlanner {
     private SetPlan kept(ZoneRecord wish, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
         if (!right.saysTheSame(records.corrected(right, wish.address()))) {
             return SetPlan.changing(
-                    wish.key(), List.of(become(right, wish, Purpose.CORRECT, "TTL or proxying is another")));
+                    wish.key(), List.of(become(right, wish, Purpose.CORRECT, "the TTL or the proxy setting differs")));
         }
         if (right.mark().leaving()) {
             return SetPlan.changing(
-                    wish.key(), List.of(become(right, wish, Purpose.STAY, "this node is to be reached again")));
+                    wish.key(), List.of(become(right, wish, Purpose.STAY, "this node takes traffic again")));
         }
         List<Change> rest = besides(right, own, set);
         return rest.isEmpty()

@@ -125,7 +125,7 @@ record DryRun(
                 case ValidateResult.Passed passed -> {}
                 case ValidateResult.Refused refused -> problems.put(template, refused.problems());
                 case ValidateResult.Hung hung -> problems.put(template, hung.problems());
-                case ValidateResult.Unknown stopping -> problems.put(template, List.of("was not judged to the end"));
+                case ValidateResult.Unknown stopping -> problems.put(template, List.of("was not fully validated"));
             }
         });
         return problems;

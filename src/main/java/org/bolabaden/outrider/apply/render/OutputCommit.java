@@ -151,7 +151,7 @@ record OutputCommit(
         trials.adjourn(run);
         String reason = run.output() + ": its validate command ("
                 + run.template().validate().getFirst()
-                + ") still judges what was rendered, for at most "
+                + ") is still checking the new file, for at most "
                 + trials.limit().toSeconds()
                 + " s; the file stays as it is until then";
         reports.finish(OutputResult.checking(run.template(), reason), clock.instant());

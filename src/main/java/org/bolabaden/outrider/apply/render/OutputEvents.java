@@ -68,9 +68,8 @@ final class OutputEvents {
         String how =
                 switch (trouble) {
                     case PENDING -> "its proxy runs it now";
-                    case HELD -> "has what is rendered again, and is kept up to date";
-                    case REJECTED, FAILED, CHECKING, LIVE ->
-                        "what is rendered is what it has, so that nothing was written";
+                    case HELD -> "matches the template again, and is kept up to date";
+                    case REJECTED, FAILED, CHECKING, LIVE -> "the file is up to date, so nothing was written";
                 };
         return Event.info("output_recovered").reason(template.output() + ": " + how);
     }

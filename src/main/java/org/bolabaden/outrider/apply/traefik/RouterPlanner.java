@@ -299,7 +299,7 @@ final class RouterPlanner {
                 true,
                 (refused ? "has protected paths, which are refused, at a host that is left to " : "is left to ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
-                        + " so that no visitor can bypass that router: " + why));
+                        + " so that no client can bypass that router: " + why));
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());
     }
 
@@ -313,19 +313,19 @@ final class RouterPlanner {
 
     private static String remedy(ForeignRouter router) {
         if (router.isGuessed()) {
-            return "Outrider cannot read that file, which may ask for a login; set traefik.api in watcher.yaml, or give the service in services.yaml middlewares: [] if everybody may see it";
+            return "Outrider cannot read that file, which may ask for a login; set traefik.api in watcher.yaml, or give the service in services.yaml middlewares: [] if the site is public";
         }
         if (!router.unknownKeys().isEmpty()) {
             return "Outrider does not know its key " + String.join(", ", router.unknownKeys())
-                    + ", which may keep visitors out; upgrade Outrider, or give the service in services.yaml middlewares: [] if everybody may see it";
+                    + ", which may restrict access; upgrade Outrider, or give the service in services.yaml middlewares: [] if the site is public";
         }
         if (router.tcpGuard().isPresent()) {
             return "it has " + router.tcpGuard().get()
-                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml a login, or middlewares: [] if everybody may see it";
+                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml a login, or middlewares: [] if the site is public";
         }
         List<String> named = router.middlewares();
         return "to have Outrider serve it too, give the service in services.yaml middlewares: "
-                + (named.isEmpty() ? "[] if everybody may see it" : named + ", or [] if everybody may see it");
+                + (named.isEmpty() ? "[] if the site is public" : named + ", or [] if the site is public");
     }
 
     private void remember(ForeignRouter router) {

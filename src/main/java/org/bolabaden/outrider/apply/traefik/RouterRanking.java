@@ -87,7 +87,7 @@ record RouterRanking(
         lowest.ifPresent(router -> note(
                 false,
                 "is served by " + router.shown()
-                        + " first, and by Outrider where and while that does not take a request"));
+                        + " first, and by Outrider for the requests that this router does not take"));
         return lowest;
     }
 

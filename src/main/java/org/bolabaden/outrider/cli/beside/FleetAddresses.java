@@ -29,8 +29,9 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         }
         if (entryPoint.proxyProtocol().insecure()) {
             lacks.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
-            lacks.warnings.add("the entry point " + name + " believes every client's PROXY header. If a load balancer"
-                    + " stands in front of it, add that one's address to trustedIPs too");
+            lacks.warnings.add(
+                    "the entry point " + name + " trusts every client's PROXY header. If a load balancer stands"
+                            + " in front of it, add that one's address to trustedIPs too");
         }
         if (entryPoint.notAppendXForwardedFor()) {
             lacks.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));
@@ -71,7 +72,7 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         }
         for (String gateway : traefik.gateways()) {
             if (isIn(gateway, range)) {
-                throw refused("has Docker's gateway " + gateway + ", with which strangers can arrive");
+                throw refused("has Docker's gateway " + gateway + ", which outside clients can have too");
             }
         }
     }

@@ -103,7 +103,7 @@ record LacksText(TraefikContainer traefik, StaticConfiguration settings, Lacks l
         if (settings.form().isFile() && lacks.mounts.isEmpty() && lacks.ports.isEmpty()) {
             return "Then restart Traefik: docker restart " + traefik;
         }
-        return isOfCompose() ? "Then run your usual docker compose up -d." : "Then make the container anew.";
+        return isOfCompose() ? "Then run your usual docker compose up -d." : "Then recreate the container.";
     }
 
     private static void section(List<String> lines, String heading, List<String> content) {

@@ -29,8 +29,9 @@ record VisitorPorts(Optional<EntryPoint> secure, Optional<EntryPoint> plain, int
         Optional<EntryPoint> secure = behind(HTTPS, "websecure", traefik, all);
         Optional<EntryPoint> plain = behind(HTTP, "web", traefik, all).filter(one -> !secure.equals(Optional.of(one)));
         EntryPoint first = secure.or(() -> plain)
-                .orElseThrow(() -> new UnknownTraefikException(traefik + " has no entry point that is clearly for"
-                        + " visitors: expected one at port 443 or 80, or one named websecure or web"));
+                .orElseThrow(() -> new UnknownTraefikException(
+                        traefik + " has no entry point that is clearly for clients: expected"
+                                + " one at port 443 or 80, or one named websecure or web"));
         int usual = secure.isPresent() ? HTTPS : HTTP;
         return new VisitorPorts(secure, plain, reached(first, usual, traefik, address, lacks));
     }

@@ -21,22 +21,22 @@ import picocli.CommandLine.Parameters;
         name = "redeploy",
         customSynopsis = "outrider redeploy [--anyway] [--timeout=TIME] NAME -- COMMAND...",
         description = {
-            "Replaces a container on this node without losing a visitor: has them go to other nodes, runs the command,"
-                    + " waits until the new container answers, and has them come back.",
-            "Exit code: that of the command if it fails; 1 if visitors have failed, or if the new container does not answer and stays out."
+            "Replaces a container on this node with zero downtime: drains it, runs the"
+                    + " command, and restores its traffic when the new container is healthy.",
+            "Exit code: that of the command if it fails; 1 if requests have failed, or if the new container is unhealthy and stays drained."
         })
 public final class RedeployCommand extends BaseCommand {
-    @Parameters(index = "0", paramLabel = "NAME", description = "What the container serves, or its name in Traefik")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The container's site, or its name in Traefik")
     private String name = "";
 
     @Parameters(
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
-            description = "What replaces the container, such as docker compose up -d NAME")
+            description = "The command that replaces the container, such as docker compose up -d NAME")
     private List<String> command = List.of();
 
-    @Option(names = "--anyway", description = "Do not ask when no other node serves it meanwhile")
+    @Option(names = "--anyway", description = "Accept downtime if no other node serves the site")
     private boolean anyway;
 
     @Option(
@@ -85,7 +85,7 @@ public final class RedeployCommand extends BaseCommand {
     }
 
     private static boolean agreed(Terminal terminal, String services) throws IOException {
-        terminal.say("no other node serves " + services + " now: visitors get errors until the new container answers");
+        terminal.say("no other node serves " + services + " now: clients get errors until the new container answers");
         if (!Terminal.isTerminal(0)) {
             return false;
         }

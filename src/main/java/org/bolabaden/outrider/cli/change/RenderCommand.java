@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "render",
         description = {
-            "Writes the proxies' files now, if they pass all checks, and reloads the proxies.",
+            "Writes the proxies' files now, if they pass validation, and reloads the proxies.",
             "The running sidecar knows which backends are up; without one, all count as healthy."
         })
 public final class RenderCommand extends JsonCommand {

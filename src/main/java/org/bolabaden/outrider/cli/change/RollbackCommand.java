@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rollback",
         description = {
-            "Goes back to an earlier services.yaml on this node, until services.yaml changes.",
+            "Rolls back to an earlier services.yaml on this node, until services.yaml changes.",
             "The file itself is not changed."
         })
 public final class RollbackCommand extends JsonCommand {

@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "drain",
         description = {
-            "Takes a node, a service or a backend out: it gets no new sessions, and open ones go on.",
-            "The visitors of a site that is drained by its name get a maintenance page.",
+            "Stops new sessions to a node, a service or a backend, and lets open ones finish.",
+            "A site that is drained by its name shows a maintenance page.",
             "Exit code 1 if sessions were left when --wait gave up; the drain stays in force."
         })
 public final class DrainCommand extends JsonCommand {
@@ -31,7 +31,10 @@ public final class DrainCommand extends JsonCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "What the drain is for, in one line")
     private @Nullable String reason;
 
-    @Option(names = "--message", paramLabel = "TEXT", description = "Close a site, and show its visitors this line")
+    @Option(
+            names = "--message",
+            paramLabel = "TEXT",
+            description = "Put a site into maintenance mode, with this text on its page")
     private @Nullable String message;
 
     @Option(

@@ -16,17 +16,17 @@ import picocli.CommandLine.Option;
 /** {@code outrider events} prints recent events, and with {@code --follow} new ones as they occur. */
 @Command(
         name = "events",
-        description = "Prints the recent events of this node: for people on a terminal, else as JSON lines.")
+        description = "Prints the recent events of this node: as text on a terminal, otherwise as JSON lines.")
 public final class EventsCommand extends JsonCommand {
     private static final int USUAL = 200;
     private static final int ALL = 1_000;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with new events, also after a restart of the sidecar, until Ctrl-C")
+            description = "Stream new events, even across a restart of the sidecar, until Ctrl-C")
     private boolean follow;
 
-    @Option(names = "--level", paramLabel = "LEVEL", description = "Only this level and worse: info, warn or error")
+    @Option(names = "--level", paramLabel = "LEVEL", description = "Only this level and above: info, warn or error")
     private Level level = Level.info;
 
     @Option(names = "--service", paramLabel = "SERVICE", description = "Only this service; may be repeated")

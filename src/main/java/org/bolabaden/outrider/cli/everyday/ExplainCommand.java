@@ -41,7 +41,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code outrider explain HOST} shows which backends serve a host name or service, and the steps that a visitor takes. */
-@Command(name = "explain", description = "Says who serves a host name or service on this node, and why.")
+@Command(name = "explain", description = "Shows which backends serve a host name or service on this node, and why.")
 public final class ExplainCommand extends JsonCommand {
     @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
     private String host = "";

@@ -59,7 +59,7 @@ import picocli.CommandLine.Parameters;
  * {@code outrider lint} prints every mistake in the configuration, one per line. Advice that is not a mistake goes to
  * standard error after {@code warning:}, and changes neither the exit code nor the JSON.
  */
-@Command(name = "lint", description = "Checks the configuration files and prints every mistake.")
+@Command(name = "lint", description = "Validates the configuration files and prints every error and warning.")
 public final class LintCommand extends JsonCommand {
     private static final Pattern PLACE = Pattern.compile("([^:]+):([0-9]{1,9})(?::([0-9]{1,9}))?: (.*)");
     private static final Duration HAPROXY_DEADLINE = Duration.ofMillis(500);

@@ -50,10 +50,10 @@ public final class RunCommand extends BaseCommand {
     @Option(
             names = "--haproxy",
             paramLabel = "SOCKET",
-            description = "Take the services from the HAProxy at this runtime socket; needs no file")
+            description = "Manage the backends of the HAProxy at this runtime socket; needs no configuration")
     private @Nullable String haproxy;
 
-    @Option(names = "--observe", description = "Change nothing in HAProxy, and say what would be changed")
+    @Option(names = "--observe", description = "Dry run: report what would change in HAProxy")
     private boolean observe;
 
     @Override

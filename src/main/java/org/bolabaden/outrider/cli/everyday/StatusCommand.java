@@ -25,22 +25,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code outrider status} shows what the sidecar on this node sees and does. */
-@Command(name = "status", description = "Shows whether all is well, and what is wrong, as this node sees it.")
+@Command(
+        name = "status",
+        description = "Shows the health of all services as this node sees it, with each problem and its fix.")
 public final class StatusCommand extends JsonCommand {
     private static final long REFRESH_MS = 1_000;
 
-    @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Only this one, with its uptime and incidents")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "SERVICE",
+            description = "Only this service, with its uptime and incidents")
     private @Nullable String service;
 
     @Option(names = "--all", description = "List every service with its backends")
     private boolean all;
 
-    @Option(names = "--failed", description = "List the services that have trouble, with their backends")
+    @Option(names = "--failed", description = "List the unhealthy services, with their backends")
     private boolean failed;
 
     @Option(
             names = {"-w", "--watch"},
-            description = "Show it live, problems first, until Ctrl-C")
+            description = "Refresh continuously, problems first, until Ctrl-C")
     private boolean watch;
 
     @Option(

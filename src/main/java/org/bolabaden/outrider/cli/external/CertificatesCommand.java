@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "certificates",
         description =
-                "Lists the certificates of the fleet and of this node's proxy. Exit code 1 if one is missing, expired or in trouble.")
+                "Lists the certificates of the fleet and of this node's proxy. Exit code 1 if one is missing, has expired or has another problem.")
 public final class CertificatesCommand extends JsonCommand {
     private static final String PATH = "/api/v1/certificates";
 

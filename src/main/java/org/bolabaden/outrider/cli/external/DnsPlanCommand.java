@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
         name = "plan",
         description = {
             "Shows what would change in the DNS zone, and why. Changes nothing.",
-            "Exit code 1 if a record is not as it should be."
+            "Exit code 1 if a record needs a change."
         })
 final class DnsPlanCommand extends JsonCommand {
     @Override

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code outrider notify} lists the receivers of notifications. {@code --test} sends each a test message. */
 @Command(
         name = "notify",
-        description = "Lists who gets notifications. With --test, sends each a test message and prints the answers.")
+        description = "Lists the alert receivers. With --test, sends each a test message and prints the responses.")
 public final class NotifyCommand extends JsonCommand {
     @Parameters(arity = "0..1", paramLabel = "RECEIVER", description = "Only this receiver")
     private @Nullable String name;

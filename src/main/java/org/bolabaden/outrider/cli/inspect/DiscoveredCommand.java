@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "discovered",
-        description = "Lists what containers' labels bring, and what of this node's the others do not serve, and why."
-                + " Exit code 1 if this node's Traefik cannot be asked.")
+        description = "Lists the routes found in container labels, and why some are local"
+                + " only. Exit code 1 if this node's Traefik API is unreachable.")
 public final class DiscoveredCommand extends JsonCommand {
     @Option(
             names = "--diff",
@@ -35,7 +35,8 @@ public final class DiscoveredCommand extends JsonCommand {
         boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
         return tell(response, well, terminal -> {
             if (!all.on()) {
-                terminal.say("discovery is off: write discovery: {} into watcher.yaml to serve what labels bring");
+                terminal.say(
+                        "discovery is off: write discovery: {} into watcher.yaml to serve the routes in container labels");
                 return;
             }
             all.fault().ifPresent(why -> terminal.say(terminal.bad(why)));
@@ -129,7 +130,7 @@ public final class DiscoveredCommand extends JsonCommand {
             terminal.out()
                     .printf(
                             "%s  %s%n",
-                            name, hop.reason().isEmpty() ? "PROXY, with the visitor's address" : "by headers");
+                            name, hop.reason().isEmpty() ? "PROXY, with the client's address" : "by headers");
             hop.detour().ifPresent(via -> terminal.say("  no direct link: the requests go by way of " + via));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());

@@ -15,15 +15,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code outrider incidents} lists what went wrong, when, and for how long. */
-@Command(name = "incidents", description = "Lists what went wrong and for how long, what goes on first.")
+@Command(name = "incidents", description = "Lists incidents with their duration, ongoing ones first.")
 public final class IncidentsCommand extends JsonCommand {
-    @Parameters(arity = "0..1", paramLabel = "SERVICE|NODE", description = "Only this one, with its uptime")
+    @Parameters(arity = "0..1", paramLabel = "SERVICE|NODE", description = "Only this service or node, with its uptime")
     private @Nullable String about;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "So many at the most, up to 1000 (default: ${DEFAULT-VALUE})")
+            description = "Maximum number of incidents, up to 1000 (default: ${DEFAULT-VALUE})")
     private int limit = 50;
 
     @Override

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.report.api.json.PeerJson;
 import picocli.CommandLine.Command;
 
 /** {@code outrider peers} lists the sidecars of the other nodes. */
-@Command(name = "peers", description = "Lists the sidecars of the other nodes. Exit code 1 if one does not answer.")
+@Command(name = "peers", description = "Lists the sidecars of the other nodes. Exit code 1 if one is unreachable.")
 public final class PeersCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code outrider probe SERVICE} checks the backends of a service once, now. */
-@Command(name = "probe", description = "Checks the backends of a service once, now, and prints timings and reasons.")
+@Command(name = "probe", description = "Runs a service's health checks once, and prints timings and failure reasons.")
 public final class ProbeCommand extends JsonCommand {
     @Parameters(
             arity = "1",

@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "simulate",
-        description = "Shows who would serve each service on this node if others were down. Changes nothing.")
+        description =
+                "Shows which backends would serve each service on this node if others were down. Changes nothing.")
 public final class SimulateCommand extends JsonCommand {
     @Option(
             names = "--down",

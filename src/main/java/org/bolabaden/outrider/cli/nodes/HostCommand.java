@@ -21,9 +21,9 @@ public abstract class HostCommand extends BaseCommand {
                 + " there, type: sudo outrider " + typed);
     }
 
-    @Command(name = "add", description = "Makes a host a node of this fleet, over ssh.")
+    @Command(name = "add", description = "Adds a host to the fleet, over ssh.")
     static final class Add extends HostCommand {
-        @Parameters(paramLabel = "[USER@]HOST", description = "Or ssh://USER@HOST:PORT")
+        @Parameters(paramLabel = "[USER@]HOST", description = "The host; also as ssh://USER@HOST:PORT")
         String host = "";
 
         @Option(names = "--name", description = "The node's name")
@@ -35,34 +35,34 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--public-address", description = "The address for its DNS record")
         String publicAddress = "";
 
-        @Option(names = "--anyway", description = "Upgrade a node although a service is away meanwhile")
+        @Option(names = "--anyway", description = "Upgrade a node even if that causes downtime")
         boolean anyway;
 
-        @Option(names = "--downgrade", description = "Also if the node runs a newer version")
+        @Option(names = "--downgrade", description = "Allow a downgrade")
         boolean downgrade;
 
-        @Option(names = "--profiles", description = "What runs there")
+        @Option(names = "--profiles", description = "The profiles to run there, such as edge or redis")
         String profiles = "";
 
         @Option(names = "--container", description = "The container of the host's own Traefik, where several run")
         String container = "";
 
-        @Option(names = "--dry-run", description = "Check, and only say what would be done")
+        @Option(names = "--dry-run", description = "Run the checks and print the steps, but change nothing")
         boolean dryRun;
     }
 
-    @Command(name = "remove", description = "Drains a node, withdraws its record and has all nodes forget it.")
+    @Command(name = "remove", description = "Drains a node, withdraws its DNS record and removes it from the fleet.")
     static final class Remove extends HostCommand {
         @Parameters(paramLabel = "NODE")
         String node = "";
 
-        @Option(names = "--force", description = "Also if it has the last healthy backend of a service")
+        @Option(names = "--force", description = "Remove the node even if it has the last healthy backend of a service")
         boolean force;
 
-        @Option(names = "--now", description = "Do not wait for visitors that still have its address from DNS")
+        @Option(names = "--now", description = "Do not wait for its DNS record's TTL to expire")
         boolean now;
 
-        @Option(names = "--dry-run", description = "Check, and only say what would be done")
+        @Option(names = "--dry-run", description = "Run the checks and print the steps, but change nothing")
         boolean dryRun;
     }
 
@@ -71,14 +71,18 @@ public abstract class HostCommand extends BaseCommand {
         @Parameters(paramLabel = "ADDRESS")
         String address = "";
 
-        @Option(names = "--anyway", description = "Also if a container publishes a port at the former address alone")
+        @Option(
+                names = "--anyway",
+                description = "Continue even if a container publishes a port only at the old address")
         boolean anyway;
 
-        @Option(names = "--dry-run", description = "Check, and only say what would be done")
+        @Option(names = "--dry-run", description = "Run the checks and print the steps, but change nothing")
         boolean dryRun;
     }
 
-    @Command(name = "sync", description = "Has this host's proxies trust the nodes that services.yaml names.")
+    @Command(
+            name = "sync",
+            description = "Updates the trusted IPs of this host's proxies from the nodes in services.yaml.")
     static final class Sync extends HostCommand {}
 
     @Command(name = "upgrade", description = "Upgrades all nodes of the fleet in turn, over ssh.")
@@ -98,31 +102,31 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--build", description = "How the new version is built")
         String build = "";
 
-        @Option(names = "--for", description = "A node's drain ends by itself after this time")
+        @Option(names = "--for", description = "A node's drain expires after this time")
         String time = "";
 
-        @Option(names = "--anyway", description = "Also if a service is away meanwhile")
+        @Option(names = "--anyway", description = "Upgrade even if that causes downtime")
         boolean anyway;
 
-        @Option(names = "--downgrade", description = "Also if a node runs a newer version")
+        @Option(names = "--downgrade", description = "Allow a downgrade")
         boolean downgrade;
 
-        @Option(names = "--dry-run", description = "Only say what would be done")
+        @Option(names = "--dry-run", description = "Print the steps, but change nothing")
         boolean dryRun;
     }
 
     @Command(name = "backup", description = "Writes this node's settings, secrets, certificates and Redis to a file.")
     public static final class Backup extends HostCommand {
-        @Parameters(paramLabel = "FILE", description = "Or - for standard output")
+        @Parameters(paramLabel = "FILE", description = "The backup file, or - for standard output")
         String file = "";
     }
 
-    @Command(name = "restore", description = "Makes a new host the node of a backup, over ssh.")
+    @Command(name = "restore", description = "Restores a node's backup on a new host, over ssh.")
     public static final class Restore extends HostCommand {
         @Parameters(index = "0", paramLabel = "FILE")
         String file = "";
 
-        @Parameters(index = "1", paramLabel = "[USER@]HOST", description = "Or ssh://USER@HOST:PORT")
+        @Parameters(index = "1", paramLabel = "[USER@]HOST", description = "The host; also as ssh://USER@HOST:PORT")
         String host = "";
 
         @Option(names = "--address", description = "The host's private address")
@@ -134,22 +138,22 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--container", description = "The container of the host's own Traefik, where several run")
         String container = "";
 
-        @Option(names = "--dry-run", description = "Check, and only say what would be done")
+        @Option(names = "--dry-run", description = "Run the checks and print the steps, but change nothing")
         boolean dryRun;
     }
 
-    @Command(name = "uninstall", description = "Removes from this host what bootstrap.sh has made.")
+    @Command(name = "uninstall", description = "Removes everything that bootstrap.sh installed on this host.")
     public static final class Uninstall extends HostCommand {
         @Option(names = "--yes", description = "Do not ask")
         boolean yes;
 
-        @Option(names = "--purge", description = "Keep neither settings nor data")
+        @Option(names = "--purge", description = "Delete settings and data too")
         boolean purge;
 
-        @Option(names = "--force", description = "Also if this node is one of several")
+        @Option(names = "--force", description = "Uninstall even if the fleet has other nodes")
         boolean force;
 
-        @Option(names = "--dry-run", description = "Only say what would be done")
+        @Option(names = "--dry-run", description = "Print the steps, but change nothing")
         boolean dryRun;
     }
 }

@@ -31,7 +31,7 @@ public final class DrainSourceForCommands {
                     one -> drains.add(JsonRecords.read(one, DrainJson.class).toDrain(settings.node())));
             return new Drains(drains);
         } catch (IllegalArgumentException foreign) {
-            throw new IOException("the sidecar told of drains what cannot be read: " + foreign.getMessage(), foreign);
+            throw new IOException("the sidecar's list of drains cannot be read: " + foreign.getMessage(), foreign);
         }
     }
 

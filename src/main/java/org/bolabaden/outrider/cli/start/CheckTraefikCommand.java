@@ -63,7 +63,7 @@ public final class CheckTraefikCommand extends BaseCommand {
             description = "Docker's socket (default: ${DEFAULT-VALUE})")
     private Path docker = Path.of("/var/run/docker.sock");
 
-    @Option(names = "--facts", description = "Print it as KEY=VALUE, with what bootstrap.sh has to know")
+    @Option(names = "--facts", description = "Print KEY=VALUE lines for bootstrap.sh")
     private boolean facts;
 
     @Override

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Prints a services.yaml for Compose files, Traefik's files, a haproxy.cfg, or the containers that run; with one that is there, what"
-                    + " it lacks.",
+            "Prints a services.yaml for Compose files, Traefik's files, a haproxy.cfg, or"
+                    + " running containers. If services.yaml exists, prints only what it lacks.",
             "Changes no file."
         })
 public final class ImportCommand extends BaseCommand {
@@ -38,10 +38,10 @@ public final class ImportCommand extends BaseCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "Files of Compose, Traefik or HAProxy; - is standard input. Default: what Docker runs")
+            description = "Files of Compose, Traefik or HAProxy; - is standard input. Default: the running containers")
     private List<Path> files = List.of();
 
-    @Option(names = "--node", paramLabel = "NAME", description = "The node that they run on (default: this one)")
+    @Option(names = "--node", paramLabel = "NAME", description = "The node that runs the services (default: this one)")
     private @Nullable String node;
 
     @Option(
@@ -54,8 +54,7 @@ public final class ImportCommand extends BaseCommand {
     @Option(
             names = "--traefik",
             paramLabel = "URL",
-            description =
-                    "Traefik's API, for its entry points, names by its defaultRule and routers of its files (default: not asked)")
+            description = "Traefik's API, to read its entry points, defaultRule and file routers (default: none)")
     private @Nullable URI traefik;
 
     @Override

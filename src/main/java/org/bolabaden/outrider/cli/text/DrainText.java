@@ -17,7 +17,7 @@ public final class DrainText {
         return drain.kind() + " " + drain.target() + " is drained since " + seconds(drain.since())
                 + drain.reason().map(why -> ": " + why).orElse("")
                 + drain.until().map(end -> ", until " + seconds(end)).orElse("")
-                + (drain.closes().isPresent() ? ", closed for visitors" : drain.forced() ? ", forced" : "")
+                + (drain.closes().isPresent() ? ", closed for clients" : drain.forced() ? ", forced" : "")
                 + (drain.by().isEmpty() ? "" : ", by " + drain.by());
     }
 

@@ -49,7 +49,7 @@ public final class PrimaryText {
         primary.sentinels().forEach(sentinel -> out.println(sentinel(terminal, sentinel)));
         primary.servers().forEach(server -> out.println(server(terminal, server)));
         if (primary.minReplicas().filter(wanted -> wanted.toWrite() == 0).isPresent()) {
-            out.println("    min-replicas-to-write is 0: a primary that is cut off accepts writes that will be lost");
+            out.println("    min-replicas-to-write is 0: a partitioned primary accepts writes that will be lost");
         }
     }
 

@@ -11,7 +11,7 @@ public final class StepsText {
     private StepsText() {}
 
     public static void print(Terminal terminal, NameJson name) {
-        terminal.say(terminal.strong("A visitor of " + name.name() + " at this node:"));
+        terminal.say(terminal.strong("A request for " + name.name() + " at this node:"));
         for (StepResult step : name.steps()) {
             String line = "%-14s%s".formatted(label(step.step()), step.text());
             terminal.say(

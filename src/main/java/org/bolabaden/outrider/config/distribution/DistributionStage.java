@@ -79,7 +79,7 @@ public final class DistributionStage implements Stage {
                 SLICE,
                 Duration.ofSeconds(1),
                 this::turn,
-                bug -> failed(FetchException.failed("looking at the files failed: " + bug)));
+                bug -> failed(FetchException.failed("reading the files failed: " + bug)));
         this.lastSuccess = pull.here().map(Pull.Here::at);
         read();
         if (settings.git().isPresent() && pull.here().isEmpty()) {
@@ -215,7 +215,7 @@ public final class DistributionStage implements Stage {
             } catch (FetchException fault) {
                 failed(fault);
             } catch (RuntimeException | Error broken) {
-                failed(FetchException.failed("looking at the repository failed: " + broken));
+                failed(FetchException.failed("reading the repository failed: " + broken));
             }
         });
     }
@@ -273,7 +273,7 @@ public final class DistributionStage implements Stage {
                             ? Event.info("registry_conflict_ended").reason("no conflict copy is left")
                             : Event.warn("registry_conflict")
                                     .reason(now + ": two nodes changed the same file, and this one was set aside;"
-                                            + " it is not read, put together what belongs together and delete it"));
+                                            + " it is not read, so merge it into the original and delete it"));
         }
         conflicts = now;
     }

@@ -54,7 +54,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
         return Optional.of(Cause.ofConfiguration(
                 CauseKind.OWNER,
                 claim.host() + " " + claim.node(),
-                "only the visitors of " + claim.node() + " get its container for " + claim.host(),
+                "only the clients of " + claim.node() + " get its container for " + claim.host(),
                 refusal.reason(),
                 "'outrider discovered' shows which nodes serve the name.",
                 now));
@@ -93,7 +93,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
         if (route.nodes().indexOf(self) > 0 && !canPassOver(route)) {
             return Optional.of("another router has the priority just above that of "
                     + route.route().router()
-                    + ", so this node cannot pass its own copy over; leave a gap between the priorities");
+                    + ", so this node cannot skip its own copy; leave a gap between the priorities");
         }
         return state.known().offers().entrySet().stream()
                 .filter(node -> node.getValue().facts().isEmpty())

@@ -81,7 +81,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                 .<RequestTaker>map(route -> new OfService(route.name()))
                 .findFirst()
                 .orElseGet(() ->
-                        yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's visitors alone"));
+                        yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's clients alone"));
     }
 
     private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
@@ -156,7 +156,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                                 router.priority(),
                                 Rival.Kind.WIDE,
                                 false,
-                                yours(router.router(), rule, "which takes hosts that it does not name"))));
+                                yours(router.router(), rule, "which is a catch-all or a host pattern"))));
     }
 
     private static RequestTaker yours(String router, Rule rule, String why) {

@@ -103,7 +103,7 @@ public record DockerApi(Path socket) {
                     ? PodmanList.completed(list, () -> namespaces(version))
                     : list;
         } catch (JsonProcessingException other) {
-            throw new IOException(socket + " answers no JSON, so that it is not Docker's", other);
+            throw new IOException(socket + " does not return JSON, so it is not Docker's API", other);
         }
     }
 
@@ -148,7 +148,7 @@ public record DockerApi(Path socket) {
                     line.reset();
                 }
                 if (line.size() > LONGEST_EVENT) {
-                    throw new IOException(socket + " tells of an event without end");
+                    throw new IOException(socket + " sends an event that is too long");
                 }
             }
         }

@@ -120,9 +120,11 @@ public final class DockerStage implements Stage {
                 return Duration.ZERO;
             }
             if (++failures == REPORTED_AT) {
-                events.emit(Event.warn("docker_failed")
-                        .reason(gone.getMessage()
-                                + "; what it ran last counts; expected discovery.docker to be its socket"));
+                events.emit(
+                        Event.warn("docker_failed")
+                                .reason(
+                                        gone.getMessage()
+                                                + "; Outrider uses the last known containers; expected discovery.docker to be its socket"));
             }
             return AFTER_FAULT;
         } finally {

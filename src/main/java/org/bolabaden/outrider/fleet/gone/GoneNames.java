@@ -136,7 +136,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
         String container = gone.missing().container();
         String forget = "'outrider forget " + gone.service() + "'";
         if (gone.missing().isStarting()) {
-            return "On " + gone.node() + ", 'docker logs " + container + "' shows how far its start has come.";
+            return "On " + gone.node() + ", 'docker logs " + container + "' shows its startup progress.";
         }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget

@@ -45,7 +45,7 @@ public record HolderFindings(HolderDecision decision) {
         }
         String why = away
                 ? "the copy on " + inTurn
-                        + " has the turn, and without a majority this node cannot tell a dead node from a cut link"
+                        + " is active, and without a quorum this node cannot tell a dead node from a network partition"
                 : HolderWords.OUTVOTED;
         return Optional.of(refusal(holder, why, unreached.stream(), since));
     }
@@ -74,11 +74,11 @@ public record HolderFindings(HolderDecision decision) {
                 CauseKind.STAND_IN,
                 name,
                 Condition.WELL,
-                name + " has a copy that stands in",
+                name + " has failed over to a standby copy",
                 "",
                 "with one-at-a-time, the copy on " + nodes.get(1) + " takes the writes while that on "
                         + nodes.getFirst() + " is down or drained, and Outrider copies no data between them",
-                "If each copy has its own data, as databases do, write outrider.copies: single. Then no other copy ever stands in.",
+                "If each copy has its own data, as databases do, write outrider.copies: single. Then no other copy ever takes over.",
                 since,
                 Cause.About.CONFIGURATION,
                 List.of()));

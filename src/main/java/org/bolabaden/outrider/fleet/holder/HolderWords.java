@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.holder;
 
 /** Describes one holder for the operator. */
 record HolderWords(HolderDecision decision, Holder holder) {
-    static final String OUTVOTED = "the nodes that this one does not hear may have given the turn to another copy";
+    static final String OUTVOTED = "the unreachable nodes may have activated another copy";
     static final String WAITS = "this node asks the others which copy has the data, for "
             + HolderLedger.LONGEST_WAIT.toSeconds() + " s at most";
 

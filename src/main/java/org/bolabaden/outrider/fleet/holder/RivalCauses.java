@@ -37,7 +37,7 @@ record RivalCauses(HolderDecision decision, Holder holder, Instant since) {
             return Optional.of(
                     contenders().anyMatch(other -> holder.is(other) && other.runs())
                             ? twoCopies(
-                                    one, "has the rule of " + holder.id() + ", and Traefik may give visitors to either")
+                                    one, "has the rule of " + holder.id() + ", and Traefik may give clients to either")
                             : down(one));
         }
         // Another application at a port has a cause of its own.

@@ -85,8 +85,8 @@ public record NameOwners(Registry files, NodeStates nodes) {
                 .map(other -> Refusal.of(
                         claim,
                         Kind.NODE_NAME,
-                        host + " has the name of the node " + other + " in it; choose another host name, or say in"
-                                + " services.yaml whose it is: " + Refusal.owner(claim)));
+                        host + " has the name of the node " + other + " in it; choose another host name, or assign"
+                                + " it to a node in services.yaml: " + Refusal.owner(claim)));
     }
 
     private List<NodeName> listed(String host) {

@@ -39,8 +39,8 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                 claim,
                 Kind.GUARDED,
                 claim.description() + " is open to all, and " + holder + " had " + claim.host()
-                        + " first, with an IP allowlist or client certificates: give one of them another host name, or say in"
-                        + " services.yaml whose it is: " + owner(claim));
+                        + " first, with an IP allowlist or client certificates: give one of them"
+                        + " another host name, or assign it to a node in services.yaml: " + owner(claim));
     }
 
     static Refusal replaced(Claim dead, Claim heir) {
@@ -56,7 +56,7 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                 ? ". " + holder.node()
                         + " is dead, but a protected name does not pass to a container that was there before."
                         + " To hand it over, write into services.yaml: " + owner(claim)
-                : ": give one of them another host name, or say in services.yaml whose it is: " + owner(holder);
+                : ": give one of them another host name, or assign it to a node in services.yaml: " + owner(holder);
         return new Refusal(
                 claim,
                 Kind.CONTESTED,

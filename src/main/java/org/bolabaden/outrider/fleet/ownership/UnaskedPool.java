@@ -15,26 +15,22 @@ public record UnaskedPool(ServiceName service, String name, List<NodeName> nodes
     /** The labels that made the pool. Each kind has its own way to say what the copies are. */
     public enum Labels {
         OF_TRAEFIK(
-                "visitors",
                 "If the copies have data of their own, label them outrider.copies=single, one-at-a-time or this-node-only; if not, pool. Without discovery.docker, set the header "
                         + Copies.HEADER + " by a middleware."),
         OF_OUTRIDER(
-                "clients",
                 "Label databases outrider.copies=single, and copies without data outrider.copies=pool. Give two different applications different project names and ports.");
 
-        private final String users;
         private final String remedy;
 
-        Labels(String users, String remedy) {
-            this.users = users;
+        Labels(String remedy) {
             this.remedy = remedy;
         }
     }
 
     /** Says which copies share whose clients. */
     public String description() {
-        return "the copies on " + nodes.stream().map(NodeName::value).collect(Collectors.joining(", ")) + " share the "
-                + labels.users + " of " + name;
+        return "the copies on " + nodes.stream().map(NodeName::value).collect(Collectors.joining(", "))
+                + " share the clients of " + name;
     }
 
     public String remedy() {

@@ -25,7 +25,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                     "",
                     "this node was removed from the fleet",
                     whyRemoved(roster),
-                    "If that is meant, run here: " + UNINSTALL + ". If not, list it again on a node of the fleet, by"
+                    "If that is intended, run here: " + UNINSTALL + ". If not, list it again on a node of the fleet, by"
                             + " 'sudo outrider node add' or in services.yaml.",
                     now,
                     List.of()));
@@ -43,9 +43,8 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                         node,
                         "the removed node " + node + " still runs",
                         returns(node, call.said()),
-                        "Run there: " + UNINSTALL
-                                + ". To have it back: 'sudo outrider node add'. If the machine is not yours any"
-                                + " more, exchange the fleet's secrets.");
+                        "Run there: " + UNINSTALL + ". To have it back: 'sudo outrider node add'. If the machine"
+                                + " is not yours any more, rotate the fleet's secrets.");
             case UNLISTED ->
                 lasting && call.said().edition().isPresent()
                         ? cause(

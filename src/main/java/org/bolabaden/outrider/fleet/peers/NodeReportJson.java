@@ -248,7 +248,7 @@ public record NodeReportJson(
         } catch (IOException | IllegalArgumentException foreign) {
             String first =
                     String.valueOf(foreign.getMessage()).lines().findFirst().orElse("");
-            throw new IllegalArgumentException("no answer of a sidecar: " + printable(first), foreign);
+            throw new IllegalArgumentException("not a valid sidecar response: " + printable(first), foreign);
         }
     }
 

@@ -24,7 +24,7 @@ public final class PeerEvents {
                 Event down = Event.warn("peer_down")
                         .reason("the sidecar of " + member.node() + " does not answer: "
                                 + member.fault().orElse("")
-                                + "; what it drained stays drained");
+                                + "; its drains stay in force");
                 events.add(drains.of(new DrainTarget.OfNode(member.node()))
                         .map(drain -> down.muted(drain.toString()))
                         .orElse(down));

@@ -143,8 +143,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
             return file.read();
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage()
-                            + "; until the peers answer, nothing that they drained is drained"));
+                    .reason(unreadable.getMessage() + "; until the peers answer, their drains are not applied"));
             return Map.of();
         }
     }

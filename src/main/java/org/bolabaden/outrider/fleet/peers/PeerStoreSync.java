@@ -150,7 +150,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         if (trusted) {
             if (failures >= FALL) {
                 events.emit(Event.info("peer_store_back")
-                        .reason("the peers are heard through the store again; who observes checks, the others seldom")
+                        .reason("the peers' store is reachable again, so the nodes share the health checks")
                         .took(Duration.between(since, clock.instant())));
             }
             failures = 0;
@@ -163,9 +163,8 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         if (failures == FALL) {
             String why = fault.orElse("");
             events.emit(Event.warn("peer_store_lost")
-                    .reason(why
-                            + "; this node checks every backend itself, what was drained stays drained, and drains that"
-                            + " are made now are told when it is back"));
+                    .reason(why + "; this node checks every backend itself, existing drains stay in"
+                            + " force, and new drains reach the peers when the store is back"));
             change.accept(
                     now -> now.isShared() ? now.blind("the store is out of reach: " + why, clock.instant()) : now);
         }

@@ -120,7 +120,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
                         "",
                         one.getKey().peer() + " serves another services.yaml than this node",
                         one.getValue().words(),
-                        "'outrider status' on the node with the older one says why it keeps that. 'outrider peers' lists all versions.",
+                        "'outrider status' on the node with the older version says why it is not updated. 'outrider peers' lists all versions.",
                         one.getValue().at()));
     }
 

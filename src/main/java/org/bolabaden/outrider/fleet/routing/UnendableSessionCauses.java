@@ -66,11 +66,10 @@ record UnendableSessionCauses(Configuration running, PassedRouting passed, Holdi
                 CauseKind.LASTING_SESSIONS,
                 place.host(),
                 Condition.WELL,
-                (tcp ? "connections to " : "WebSockets of ") + place.host()
-                        + " at this node can outlast a change of turn",
+                (tcp ? "connections to " : "WebSockets of ") + place.host() + " at this node can outlast a failover",
                 "",
                 why,
-                "Restart the former copy after a change of turn"
+                "Restart the former copy after a failover"
                         + (tcp
                                 ? ", or give it a port by outrider.tcp."
                                 : place.isByOwnLabel() ? ", or give it a router by Traefik's labels." : "."),

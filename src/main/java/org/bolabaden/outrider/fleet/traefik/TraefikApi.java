@@ -225,7 +225,7 @@ public final class TraefikApi {
         try {
             return JsonTrees.parse(answer.text());
         } catch (JsonProcessingException other) {
-            throw new IOException(base + "/api/" + path + " answers no JSON, so that it is not Traefik's API", other);
+            throw new IOException(base + "/api/" + path + " does not return JSON, so it is not Traefik's API", other);
         }
     }
 

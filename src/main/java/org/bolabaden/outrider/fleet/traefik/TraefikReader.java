@@ -102,9 +102,8 @@ final class TraefikReader {
         String why = String.valueOf(failed.getMessage());
         if (failed.timedOut() && health.isSlow()) {
             health.answered();
-            health.failed(
-                    "Traefik is slow: its API does not answer in time, so that new routers from labels are seen late,"
-                            + " and those read last still count; give Traefik more CPU");
+            health.failed("Traefik is slow: its API does not answer in time, so that new routers from labels"
+                    + " are seen late, and the last known routers are used; give Traefik more CPU");
             return;
         }
         if (failed.silent()) {
@@ -114,7 +113,7 @@ final class TraefikReader {
         }
         if (required && !isPending()) {
             health.failed(
-                    "Traefik's API cannot be read, so that new routers from labels are not seen, and those read last still count: "
+                    "Traefik's API cannot be read, so that new routers from labels are not seen, and the last known routers are used: "
                             + why + "; " + (discovery ? "discovery.traefik" : "traefik.api")
                             + " in watcher.yaml names an address where the API answers without a login");
         }

@@ -164,7 +164,7 @@ public final class DrainStage implements RetriedWrite {
             return start(
                     begun(new DrainTarget.OfService(service), request, clock.instant())
                             .closing(closure),
-                    "; its visitors get 503");
+                    "; its clients get 503");
         }
     }
 

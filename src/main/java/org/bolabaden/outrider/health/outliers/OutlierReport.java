@@ -75,7 +75,7 @@ record OutlierReport(
         ejections
                 .ended()
                 .forEach(backend -> events.add(about(backend, Event.info("backend_readmitted"))
-                        .reason("it no longer does worse than the other copies; its check decides again")));
+                        .reason("it no longer fails more than the other copies, so its ejection has ended")));
         return events;
     }
 
@@ -106,10 +106,10 @@ record OutlierReport(
                 CauseKind.OUTLIER,
                 backend.toString(),
                 Condition.TROUBLE,
-                "a backend of " + service + " fails visitors' requests",
+                "a backend of " + service + " fails clients' requests",
                 suspicion instanceof Ejection ? "the other copies serve" : "it is on trial with a small share",
                 backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
-                "Look at that backend's log, at what it depends on, such as a database or a login server, and at the network to it. It returns by itself.",
+                "Look at that backend's log, at what it depends on, such as a database or an auth server, and at the network to it. It returns by itself.",
                 now,
                 new Cause.About(
                         Optional.empty(),

@@ -303,7 +303,7 @@ public final class OutlierStage implements Stage, CauseSource {
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",
-                "1 while the backend is out or on trial because it failed visitors' requests and another copy did not.",
+                "1 while the backend is out or on trial because it failed clients' requests and another copy did not.",
                 () -> report.ejected().keySet().stream()
                         .collect(Collectors.toMap(
                                 backend -> Tags.of(

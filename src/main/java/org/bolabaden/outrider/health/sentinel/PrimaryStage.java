@@ -106,7 +106,7 @@ public final class PrimaryStage implements Stage, CauseSource {
         this.file = PrimaryStateFile.in(stateDirectory);
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new StateWriter(events, "a restart now would forget what was decided");
+        this.stateWriter = new StateWriter(events, "a restart now would forget the current primaries");
         this.written = read();
         this.tracker = new PrimaryTracker(written);
         this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);
@@ -124,8 +124,8 @@ public final class PrimaryStage implements Stage, CauseSource {
         try {
             return PrimaryStateFile.read(file);
         } catch (IOException unreadable) {
-            events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage() + "; what was decided before is forgotten"));
+            events.emit(
+                    Event.warn("state_unreadable").reason(unreadable.getMessage() + "; the saved primaries are lost"));
             return PrimaryStateFile.NONE;
         }
     }

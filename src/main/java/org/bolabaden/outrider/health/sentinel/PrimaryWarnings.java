@@ -100,7 +100,7 @@ public final class PrimaryWarnings {
         return reported.isPresent(topic)
                 ? Optional.of(Event.info("sentinel_quorum")
                         .service(service)
-                        .reason("a majority of the sentinels is heard again"))
+                        .reason("a majority of the sentinels is reachable again"))
                 : Optional.empty();
     }
 
@@ -136,7 +136,7 @@ public final class PrimaryWarnings {
         return Optional.of(Event.info("min_replicas_unset")
                 .service(service)
                 .backend(detector.offeredAt().orElseThrow())
-                .reason("a primary that is cut off takes writes that will be lost: set min-replicas-to-write 1 and"
-                        + " min-replicas-max-lag 2 on every Redis of " + service));
+                .reason("a partitioned primary accepts writes that will be lost: set min-replicas-to-write"
+                        + " 1 and min-replicas-max-lag 2 on every Redis of " + service));
     }
 }

@@ -40,7 +40,7 @@ record BackendVerdictRules(
             FailureReason.STARTING,
             "its container is starting",
             FailureReason.ONE_OFF,
-            "a container of 'docker compose run' has its labels, and would get visitors");
+            "a container of 'docker compose run' has its labels, and would get clients");
 
     BackendVerdict at(Instant now) {
         BackendVerdict was = before.verdict();
@@ -64,7 +64,7 @@ record BackendVerdictRules(
                 return verdict(
                         status,
                         now,
-                        "its checks go on failing, now: " + failure(),
+                        "its health checks keep failing, now: " + failure(),
                         was.rule(),
                         was.evidence().checks());
             }
@@ -155,7 +155,7 @@ record BackendVerdictRules(
                 before.verdict().status(),
                 now,
                 fall + " checks in a row failed, the last: " + why
-                        + "; but no other host was heard since, so that this node may be cut off: left as it was",
+                        + "; but no other host has responded since, so this node may be cut off: the backend keeps its state",
                 DecidingRule.ISOLATION,
                 fall);
     }

@@ -66,7 +66,7 @@ public class StatusResource {
     /** Returns the steps that a visitor of this name takes at this node, each with its result. With {@code ask}, the site gets a request first. */
     @GET
     @Path("/names/{name}")
-    @APIResponse(responseCode = "200", description = "The steps of a visitor")
+    @APIResponse(responseCode = "200", description = "The request path")
     @APIResponse(responseCode = "404", description = "No such host or service")
     public NameJson name(String name, @QueryParam("ask") boolean ask) throws InterruptedException {
         if (ask) {

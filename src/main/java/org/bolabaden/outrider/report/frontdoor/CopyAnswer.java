@@ -29,7 +29,7 @@ public record CopyAnswer(Outcome outcome, String words) {
                         question.containers().stream().map(visit -> of(question, visit, VisitClient.send(visit))))
                 .min(Comparator.comparing(CopyAnswer::outcome))
                 .orElse(new CopyAnswer(
-                        Outcome.UNKNOWN, "Traefik on this node has no container of it that Outrider may ask"));
+                        Outcome.UNKNOWN, "Traefik on this node has no container of it that Outrider may probe"));
     }
 
     private static CopyAnswer of(Question question, OwnVisit visit, VisitAnswer answer) {

@@ -40,7 +40,7 @@ final class FailingServices {
         changes.ended()
                 .forEach(name -> emit(
                         Event.info("site_recovered")
-                                .reason("visitors' requests no longer fail at backends whose checks pass"),
+                                .reason("clients' requests no longer fail at backends whose checks pass"),
                         name,
                         plan));
     }
@@ -58,7 +58,7 @@ final class FailingServices {
     void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.service.failing",
-                "1 while visitors' requests fail although the checks pass, and no other copy does better.",
+                "1 while clients' requests fail although the checks pass, and no other copy does better.",
                 () -> failing.stream().collect(Collectors.toMap(name -> Tags.of("service", name), _ -> 1)));
     }
 }

@@ -252,7 +252,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         for (String service : changes.ended()) {
             events.emit(Event.info("front_door_recovered")
                     .service(service)
-                    .reason("this node's proxy no longer shows that fault"));
+                    .reason("this node's proxy no longer has that problem"));
         }
     }
 

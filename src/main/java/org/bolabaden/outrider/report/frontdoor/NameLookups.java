@@ -41,8 +41,8 @@ public final class NameLookups {
             "no_address",
             "no address in DNS",
             "this node's resolver has no A or AAAA record for it, and has one for other names of that domain",
-            "Add a record with the public address of each node, or correct the name. If only your visitors' resolver knows it, set"
-                    + " health_checks.front_door to {dns: off}.",
+            "Add a record with the public address of each node, or correct the name. If only"
+                    + " your clients' resolver knows it, set health_checks.front_door to {dns: off}.",
             false);
 
     private final HostResolver.Lookup lookup;

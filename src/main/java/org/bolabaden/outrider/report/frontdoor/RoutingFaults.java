@@ -69,7 +69,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 "disabled",
                 "a router that Traefik has disabled",
                 "Traefik says: " + PrintableText.line(router.errors(), LONGEST_ERROR),
-                "Add or correct what Traefik names. Its log and its dashboard show the router.",
+                "Fix the error that Traefik reports. Its log and its dashboard show the router.",
                 true);
     }
 

@@ -71,7 +71,7 @@ record VisitAnswer(Kind kind, int status, String words, List<OwnVisit> followed)
                 };
         boolean wantsTls = status == 400 && kind == Kind.FAILED;
         return new VisitAnswer(
-                kind, status, WayEvidence.answeredWith(status) + (wantsTls ? ", which speaks of HTTPS" : ""));
+                kind, status, WayEvidence.answeredWith(status) + (wantsTls ? ", which mentions HTTPS" : ""));
     }
 
     /** The words leave out where the redirects led, since a location may hold a key. */

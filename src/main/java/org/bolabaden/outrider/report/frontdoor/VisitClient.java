@@ -55,7 +55,7 @@ final class VisitClient {
             return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since the application may sleep");
         }
         if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(VisitClient::isDead)) {
-            return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since a login would answer");
+            return VisitAnswer.without(Kind.NOT_SENT, "is not sent, since the site requires authentication");
         }
         try {
             return follow(visit);
@@ -80,7 +80,7 @@ final class VisitClient {
             // A page may be passed twice while a session is made.
             if (Collections.frequency(followed, next) > 1) {
                 return new VisitAnswer(
-                        Kind.FAILED, reply.answer().status(), "is redirected in a circle", List.copyOf(followed));
+                        Kind.FAILED, reply.answer().status(), "runs into a redirect loop", List.copyOf(followed));
             }
             followed.add(next);
             reply = once(next);

@@ -11,8 +11,8 @@ final class VisitRemedies {
 
     static String ofFailure(Way way) {
         if (way.is(Way.Trait.HAND_WRITTEN)) {
-            return "HAProxy served this before, so look at the last change of haproxy.cfg, and at the servers' logs. If the service has moved"
-                    + " on purpose, its next client ends this.";
+            return "HAProxy served this before, so look at the last change of haproxy.cfg, and at the"
+                    + " servers' logs. If the service has moved on purpose, its next request clears this.";
         }
         return "Read the logs of " + way.proxy() + " and of the application, and test each address on the way from "
                 + way.proxy() + "'s network.";
@@ -24,9 +24,9 @@ final class VisitRemedies {
                         way.isPort() ? WayEvidence.Result.PARTLY_FAILED : WayEvidence.Result.FAILED,
                         VisitorStep.CONTAINER,
                         way.isPort()
-                                ? "the server takes connections, but one client after the other sends data and gets none back"
-                                : "one visitor's request after the other has failed, and none was served since",
-                        "Check that the application still answers, and read its log. The next client that is served ends this.")
+                                ? "the server takes connections, but clients keep sending data and get none back"
+                                : "several requests in a row have failed, and none has succeeded since",
+                        "Check that the application still answers, and read its log. The next successful request clears this.")
                 .met();
     }
 
@@ -49,9 +49,9 @@ final class VisitRemedies {
             return "Connect with the service's own client, and read the server's log if that fails too.";
         }
         if (way.is(Way.Trait.HAND_WRITTEN)) {
-            return "The next visitor verifies it. So does 'hosts: [NAME]' in services.yaml, with the name that visitors ask for.";
+            return "The next client verifies it. So does 'hosts: [NAME]' in services.yaml, with the name that clients ask for.";
         }
-        return "If visitors get this too, read the application's log. Otherwise name a page that works, by the label 'outrider.check=/PAGE' or"
-                + " by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' ends the requests.";
+        return "If clients get this too, read the application's log. Otherwise name a page that works, by the label 'outrider.check=/PAGE'"
+                + " or by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' disables the probes.";
     }
 }

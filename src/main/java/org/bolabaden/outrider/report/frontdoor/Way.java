@@ -70,7 +70,7 @@ record Way(
     }
 
     static Way spared(String proxy, String name, String host) {
-        return of(proxy, name, host, Result.SPARED, "no request of Outrider's would take this way", "");
+        return of(proxy, name, host, Result.SPARED, "Outrider cannot probe this route", "");
     }
 
     Way asking(OwnVisit request) {

@@ -154,7 +154,7 @@ record WayJudge(
             return shown.result() == Result.FAILED ? shown : pending();
         }
         if (way.visit().isPresent()) {
-            return plain(Result.SPARED, "it gets a request only when visitors fail");
+            return plain(Result.SPARED, "it is probed only when clients' requests fail");
         }
         if (known.result() == Result.UNVERIFIED && visitors.total().served() > 0 && way.is(Trait.HAND_WRITTEN)) {
             return servedVisitors();
@@ -171,7 +171,7 @@ record WayJudge(
     }
 
     WayEvidence servedVisitors() {
-        return plain(Result.ANSWERED, "visitors are served");
+        return plain(Result.ANSWERED, "clients are served");
     }
 
     private WayEvidence pending() {

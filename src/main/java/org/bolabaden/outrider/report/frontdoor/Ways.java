@@ -88,7 +88,7 @@ final class Ways {
     private static Way switchedOff(Way way) {
         return unverified(
                 way.known().name(),
-                "this node does not look at its own proxies",
+                "this node does not probe its own proxies",
                 "Write 'health_checks: {front_door: on}' into watcher.yaml.");
     }
 

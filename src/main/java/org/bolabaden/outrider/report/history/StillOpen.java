@@ -34,7 +34,7 @@ record StillOpen(Instant seen, List<Incident> incidents, Map<String, Instant> do
             return FILE.read(file, saved -> new StillOpen(saved.seen(), saved.incidents(), saved.down()))
                     .orElse(NOTHING);
         } catch (IOException broken) {
-            damaged.accept(file + " cannot be read; what is down counts from now");
+            damaged.accept(file + " cannot be read; ongoing incidents are counted from now");
             return NOTHING;
         }
     }

@@ -132,7 +132,7 @@ final class MessageText {
                 .filter(item -> item.kind() == MessageLine.Kind.BAD || item.kind() == MessageLine.Kind.STILL)
                 .count();
         if (message.open() > said) {
-            remarks.add(message.open() - said + " more told before " + (message.open() - said == 1 ? "is" : "are")
+            remarks.add(message.open() - said + " more reported before " + (message.open() - said == 1 ? "is" : "are")
                     + " not over");
         }
         message.heldBack()
@@ -180,7 +180,7 @@ final class MessageText {
                     case STILL -> "still " + what;
                     case OVER -> what + " is over, after " + lasted;
                     case FORGOTTEN -> what + " is forgotten, after " + lasted;
-                    case BRIEF -> what + " for " + lasted + ", over before it was told";
+                    case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
                 };
         return item.times() > 1 ? said + " (" + item.times() + " times)" : said;
     }

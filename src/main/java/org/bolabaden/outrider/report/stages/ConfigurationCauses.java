@@ -38,13 +38,13 @@ final class ConfigurationCauses {
                     CauseKind.REGISTRY_HELD,
                     stages.registry().error(),
                     held.get().title(),
-                    "Put back what the files had. If it is meant: 'outrider render --allow-shrink'.");
+                    "Revert the change. If it is intended: 'outrider render --allow-shrink'.");
         } else {
             found.add(
                     CauseKind.REGISTRY,
                     stages.registry().error(),
                     "an earlier services.yaml runs",
-                    "Correct the files: 'outrider lint' names each mistake.");
+                    "Correct the files: 'outrider lint' lists the errors.");
         }
         DistributionStatus distribution = stages.distribution().status();
         found.add(
@@ -56,7 +56,7 @@ final class ConfigurationCauses {
                 CauseKind.EDITION,
                 stages.editions().fault(),
                 "services.yaml is not shared between the nodes",
-                "Fix what is named. 'outrider peers' shows which nodes run another version.");
+                "Fix that error. 'outrider peers' shows which nodes run another version.");
         found.add(
                 CauseKind.CONFLICT,
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
@@ -66,7 +66,7 @@ final class ConfigurationCauses {
                 CauseKind.UNREAD,
                 UnreadRegistry.of(stages.settings()),
                 "an edit of services.yaml is not read",
-                "Move the file as is said, or delete it. bootstrap.sh then makes the link again.");
+                "Move the file as shown, or delete it. bootstrap.sh then makes the link again.");
         stages.records()
                 .status()
                 .ifPresent(status -> found.add(status, stages.settings().dns()));
@@ -89,7 +89,7 @@ final class ConfigurationCauses {
                 CauseKind.STUCK,
                 stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
                 "a part of Outrider hangs",
-                "Restart Outrider. The proxies go on meanwhile.");
+                "Restart Outrider. The proxies keep serving meanwhile.");
         stages.outputs()
                 .statuses()
                 .forEach(output -> OutputCauses.of(output, stages).ifPresent(found.causes::add));
@@ -124,7 +124,7 @@ final class ConfigurationCauses {
             add(
                     kind,
                     status.complaint(),
-                    "the public DNS records are not right",
+                    "the public DNS records are incorrect",
                     "'outrider dns plan' shows what differs.");
         }
     }
@@ -148,7 +148,7 @@ final class ConfigurationCauses {
                         .map(NodeHop::reason)
                         .findFirst(),
                 discovery.unserved().isEmpty()
-                        ? "other nodes' containers do not see the visitor's address"
+                        ? "other nodes' containers do not see the client's address"
                         : "this node does not serve all names of the other nodes",
                 "'outrider discovered' lists the hops, and the names that are not served here.");
         add(
@@ -159,7 +159,7 @@ final class ConfigurationCauses {
         add(
                 CauseKind.SHARED,
                 discovery.excused().stream().reduce((one, other) -> one + "; " + other),
-                "a shared name may let strangers in through another node",
+                "a shared name may admit unauthorised clients through another node",
                 "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
     }
 

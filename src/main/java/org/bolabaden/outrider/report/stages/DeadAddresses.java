@@ -27,8 +27,8 @@ record DeadAddresses(Set<String> ofNode, Set<String> ofOthers) {
         if (last && addresses.stream().noneMatch(DeadAddresses::isPublic)) {
             return "";
         }
-        return "DNS still sends visitors there: take " + listed(addresses, this::isDead) + " out of the records of "
-                + names(leading) + (last ? ", and put a living node's address in its place." : ".");
+        return "DNS still sends clients there: take " + listed(addresses, this::isDead) + " out of the records of "
+                + names(leading) + (last ? ", and put a running node's address in its place." : ".");
     }
 
     /** Returns the remedy for a resolver's answers, which may show a CDN or a NAT in place of the nodes. */

@@ -86,7 +86,7 @@ record DnsRemedies(Stages stages, NodeName self) {
         if (automatic) {
             return "";
         }
-        return "DNS still sends visitors there: "
+        return "DNS still sends clients there: "
                 + (silent ? "'outrider dns withdraw " + node + "'" : "a drain of the node") + " takes " + marked
                 + " out.";
     }

@@ -47,15 +47,15 @@ public final class FailingParts implements Stage, CauseSource {
             "state",
                     new Words(
                             "the state directory cannot be written",
-                            "See that state_dir has room, and may be written by Outrider's user. If this stays then, restart Outrider."),
+                            "Check that state_dir has free space, and is writable by Outrider's user. If this persists, restart Outrider."),
             "traefik_metrics",
                     new Words(
-                            "visitors' results cannot be read",
+                            "Traefik's request metrics cannot be read",
                             "Switch on Traefik's metrics for Prometheus, or correct traefik.metrics in watcher.yaml."),
             "event_file",
                     new Words(
-                            "the file of events cannot be written",
-                            "See that its directory has room, and may be written by Outrider's user."),
+                            "the event log cannot be written",
+                            "Check that its directory has free space, and is writable by Outrider's user."),
             "peer_store",
                     new Words(
                             "the peers' store does not answer",
@@ -115,7 +115,7 @@ public final class FailingParts implements Stage, CauseSource {
                         CauseKind.PART,
                         "thread " + thread.name(),
                         "a part of Outrider keeps failing",
-                        "each turn of the thread " + thread.name() + " ends with an error",
+                        "each iteration of the thread " + thread.name() + " ends with an error",
                         "'outrider events --level error' has the error. Restart Outrider, and report it.",
                         now));
         return Stream.concat(failing.values().stream(), bugs).toList();

@@ -95,7 +95,7 @@ record MissingCertificates(
 
     /** The authority refuses a name with a stale record only after the fleet's own test has run out of time, so that is told before. */
     private static StepFault awaited(Order order, String strayAddresses) {
-        String state = order.state().isEmpty() ? "the fleet is getting one" : order.state();
+        String state = order.state().isEmpty() ? "the fleet is requesting one" : order.state();
         boolean usual = strayAddresses.isEmpty();
         return new StepFault(
                 VisitorStep.CERTIFICATE,

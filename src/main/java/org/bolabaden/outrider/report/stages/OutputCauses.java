@@ -55,7 +55,7 @@ final class OutputCauses {
                 cause(
                         output,
                         "is not up to date",
-                        "Correct the template or services.yaml: 'outrider lint' names the mistake.");
+                        "Correct the template or services.yaml: 'outrider lint' shows the error.");
             case FAILED ->
                 output.isUnwritable()
                         ? cause(
@@ -101,6 +101,6 @@ final class OutputCauses {
 
     private static String writable(String directory) {
         return "See that " + directory
-                + " exists, is mounted where Outrider runs, has room, and may be written by Outrider's user.";
+                + " exists, is mounted where Outrider runs, has free space, and is writable by Outrider's user.";
     }
 }

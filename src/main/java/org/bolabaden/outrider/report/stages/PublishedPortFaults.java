@@ -70,7 +70,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         "Let the firewalls of both nodes, and any between them, pass TCP port "
                                 + backend.address().port()
                                 + ". Docker forwards a published port, so on " + backend.node()
-                                + " the chains FORWARD and DOCKER-USER judge it, by the container's own port.",
+                                + " the chains FORWARD and DOCKER-USER filter it, by the container's own port.",
                         false));
     }
 

@@ -75,7 +75,7 @@ record SiteDrain(Stages stages, Service site) {
                 close(other, request);
             } else if (!closed.contains(other.name())) {
                 warnings.accept(other.name()
-                        + " leads to the same container, and stays open; drain it too if no visitor may reach that");
+                        + " leads to the same container, and stays open; drain it too if no client may reach that");
             }
         }
         return close(site, request);

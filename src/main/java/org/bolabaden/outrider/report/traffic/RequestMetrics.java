@@ -18,7 +18,7 @@ public final class RequestMetrics {
                 services.stream().filter(ServiceTotals::isCounted).toList();
         out.counter(
                 "outrider_service_requests_total",
-                "Visitors' requests of the service, or sessions where it does not speak HTTP. Each counts at one node.");
+                "Clients' requests of the service, or sessions where it does not speak HTTP. Each counts at one node.");
         counted.forEach(one -> sample(out, "", one).is(one.counts().requests()));
         out.counter("outrider_service_errors_total", "What went wrong with requests of the service, by kind.");
         counted.forEach(one -> errors(out, one));

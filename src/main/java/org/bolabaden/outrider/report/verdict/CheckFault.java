@@ -6,13 +6,12 @@ package org.bolabaden.outrider.report.verdict;
 public enum CheckFault {
     UNTRUSTED_CERTIFICATE(
             "the certificate of %s is not trusted here",
-            "Use a certificate from a public CA, or name its CA: discovery.ca_file in watcher.yaml for a"
-                    + " node's Traefik, 'ca' in services.yaml for a written backend."),
+            "Use a certificate from a public CA, or name its CA: discovery.ca_file in watcher.yaml"
+                    + " for a node's Traefik, 'ca' in services.yaml for a backend listed there."),
     OUTDATED_CERTIFICATE(
             "the certificate of %s is out of date", "Renew it. If its dates are right, set this node's clock."),
     OTHER_NAME_IN_CERTIFICATE(
-            "the certificate of %s is for another name",
-            "Give it a certificate that covers the name which is asked for."),
+            "the certificate of %s is for another name", "Give it a certificate that covers the requested name."),
     UNREADABLE_FILE(
             "checks of %s need a file that Outrider cannot read",
             "Let Outrider's user on this node read the certificate, key or password file that the check names."),

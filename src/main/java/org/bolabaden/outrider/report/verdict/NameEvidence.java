@@ -154,7 +154,7 @@ final class NameEvidence {
                 row.host(),
                 Result.UNVERIFIED,
                 VisitorStep.ROUTER,
-                "a container on " + node + " asks for the name, and this node has no service for it",
+                "a container on " + node + " claims the name, and this node has no service for it",
                 "'outrider discovered' says why.",
                 ""));
     }

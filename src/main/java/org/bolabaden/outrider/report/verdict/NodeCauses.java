@@ -146,7 +146,7 @@ final class NodeCauses {
                 withDns(
                         node,
                         silent
-                                ? "Look at that host's power and network. If it is away on purpose: 'outrider drain "
+                                ? "Look at that host's power and network. If the downtime is planned: 'outrider drain "
                                         + name
                                         + "'."
                                         + (services.isEmpty()
@@ -177,7 +177,7 @@ final class NodeCauses {
                 node.name() + "/" + proxy,
                 Condition.DOWN,
                 proxy + " on " + name + " is down",
-                "its visitors get nothing",
+                "its clients get nothing",
                 why,
                 withDns(
                         node,
@@ -201,8 +201,8 @@ final class NodeCauses {
                 CheckFaultCauses.subject(node.name(), CheckFault.SLOW_TRAEFIK),
                 Condition.TROUBLE,
                 CheckFault.SLOW_TRAEFIK.title(words.node(node.name())),
-                "its visitors wait",
-                "it keeps answering new connections late, so Outrider asks it less often",
+                "its clients wait",
+                "it keeps answering new connections late, so Outrider probes it less often",
                 CheckFault.SLOW_TRAEFIK.next(),
                 facts.now(),
                 Cause.About.ofNode(node.name()),
@@ -217,7 +217,7 @@ final class NodeCauses {
                     node.name(),
                     Condition.TROUBLE,
                     "the machine at " + name + "'s address has another node's name",
-                    "two machines may be called the same",
+                    "two machines may have the same name",
                     node.why(),
                     "Correct 'node:' in watcher.yaml there, or the address that this node has for " + name + ".",
                     node.since(),
@@ -229,7 +229,7 @@ final class NodeCauses {
                 node.name(),
                 Condition.TROUBLE,
                 "Outrider on " + name + " does not answer",
-                "its proxies may follow no change",
+                "its proxies may get no updates",
                 node.why(),
                 withDns(
                         node,
@@ -246,7 +246,7 @@ final class NodeCauses {
                 self,
                 Condition.DOWN,
                 "this node seems cut off",
-                "nothing is known of the others",
+                "the other nodes' state is unknown",
                 cut.reason(),
                 "Look at this node's network, and at the page of another node.",
                 cut.since(),
@@ -273,7 +273,7 @@ final class NodeCauses {
                 name + " is drained" + (stopped ? " and stopped" : ""),
                 drain.reason().orElse(""),
                 "",
-                "'outrider undrain " + name + "' gives it back.",
+                "'outrider undrain " + name + "' ends the drain.",
                 drain.since(),
                 about,
                 List.of());

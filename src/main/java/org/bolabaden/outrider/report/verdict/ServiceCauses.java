@@ -108,7 +108,7 @@ final class ServiceCauses {
         List<String> others = down.stream().skip(1).toList();
         boolean dead = all.stream().allMatch(OfBackend::isDown);
         String effect = all.isEmpty()
-                ? "no node has a container of it"
+                ? "no node runs a container for it"
                 : dead ? "no healthy backend" : "no backend takes new sessions";
         return new Cause(
                 CauseKind.SERVICE,

@@ -172,11 +172,11 @@ public final class VisitorSteps {
 
     private StepResult certificate(Destination to) {
         if (to.isPassed()) {
-            return StepResult.notNeeded(VisitorStep.CERTIFICATE, "the container's node shows its own");
+            return StepResult.notNeeded(VisitorStep.CERTIFICATE, "the container's node presents its own certificate");
         }
         return Optional.ofNullable(state.edge().certificates().get(host))
                 .map(shown -> StepResult.passed(VisitorStep.CERTIFICATE, shown))
-                .orElse(StepResult.unknown(VisitorStep.CERTIFICATE, "this node has seen none for the name"));
+                .orElse(StepResult.unknown(VisitorStep.CERTIFICATE, "this node has seen no certificate for the name"));
     }
 
     private StepResult router(Destination to) {

@@ -37,8 +37,7 @@ public final class StateWriter {
         try {
             writing.write();
             if (behind) {
-                events.emit(
-                        Event.info("state_written").reason("the disk takes it again: " + consequence + " no longer"));
+                events.emit(Event.info("state_written").reason("it is writable again: " + consequence + " no longer"));
             }
             behind = false;
         } catch (IOException failed) {

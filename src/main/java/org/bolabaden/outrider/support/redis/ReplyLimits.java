@@ -66,7 +66,7 @@ final class ReplyLimits {
             if (next > bytes.length()) {
                 return false;
             }
-            require(endsLine(bytes, next - 2), "a text in its answer is not as long as it says");
+            require(endsLine(bytes, next - 2), "a string in its answer has the wrong length");
         }
         checked = next;
         if (type == '*' && number > 0) {
@@ -83,7 +83,7 @@ final class ReplyLimits {
         for (searched = Math.max(searched, checked); searched < bytes.length() - 1; searched++) {
             require(searched - checked <= LONGEST_LINE && searched <= largest);
             if (bytes.get(searched) == '\r' || bytes.get(searched) == '\n') {
-                require(endsLine(bytes, searched), "a line of its answer ends in a way that none does");
+                require(endsLine(bytes, searched), "a line of its answer has an invalid line ending");
                 return searched + 2;
             }
         }
@@ -99,7 +99,7 @@ final class ReplyLimits {
             return width == 1 ? last : 10L * first + last;
         }
         String digits = new String(bytes.array(), bytes.start() + checked + 1, width, StandardCharsets.ISO_8859_1);
-        String wrong = "a length or a number in its answer is none";
+        String wrong = "a length or a number in its answer is invalid";
         try {
             long number = Long.parseLong(digits);
             require(number >= least && digits.equals(Long.toString(number)), wrong);

@@ -37,7 +37,7 @@ public final class PlainFile {
             Path written = file.toAbsolutePath().normalize();
             Path real = file.toRealPath();
             return OF_THE_KERNEL.stream().anyMatch(place -> written.startsWith(place) || real.startsWith(place))
-                    ? Optional.of("is what the kernel tells of a process, expected a file")
+                    ? Optional.of("is in /proc, expected a file")
                     : Optional.empty();
         } catch (IOException notThere) {
             return Optional.empty();

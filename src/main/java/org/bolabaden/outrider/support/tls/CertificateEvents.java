@@ -17,10 +17,10 @@ public final class CertificateEvents {
             case ReloadingTlsFiles.Look.Same same -> Optional.empty();
             case ReloadingTlsFiles.Look.Renewed renewed ->
                 Optional.of(Event.info("certificate_renewed")
-                        .reason(setting + ": the files were exchanged; they count from the next connection on"));
+                        .reason(setting + ": the files were replaced; new connections use them"));
             case ReloadingTlsFiles.Look.Unusable unusable ->
                 Optional.of(Event.warn("certificate_unusable")
-                        .reason(setting + ": " + unusable.why() + "; goes on with what was read before"));
+                        .reason(setting + ": " + unusable.why() + "; the previous files stay in use"));
         };
     }
 }

@@ -79,9 +79,8 @@ class OutputsJudgesTest {
         assertThat(slow.output()).doesNotExist();
         assertThat(calls()).as("one at a time").isEqualTo(1);
         assertThat(node.apply().reason().orElseThrow())
-                .isEqualTo(
-                        slow.output() + ": its validate command (sh) still judges what was rendered, for at most 10 s;"
-                                + " the file stays as it is until then");
+                .isEqualTo(slow.output() + ": its validate command (sh) is still checking the new file,"
+                        + " for at most 10 s; the file stays as it is until then");
         assertThat(node.told()).as("nothing is wrong as yet").containsExactly("output_written");
     }
 

@@ -353,7 +353,7 @@ class OutputsReloadTest {
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
 
         assertThat(node.reason("output_recovered"))
-                .isEqualTo(template.output() + ": what is rendered is what it has, so that nothing was written");
+                .isEqualTo(template.output() + ": the file is up to date, so nothing was written");
         assertThat(node.told()).containsExactly("output_recovered");
     }
 

@@ -50,7 +50,7 @@ class PrimaryTextTest {
                         "    sentinel node3:26379 does not answer; connection refused",
                         "    node2:6379 says master",
                         "    node1:6379 says replica of node2:6379",
-                        "    min-replicas-to-write is 0: a primary that is cut off accepts writes that will be lost",
+                        "    min-replicas-to-write is 0: a partitioned primary accepts writes that will be lost",
                         "failover node1:6379 → node2:6379, epoch 7",
                         "        +0 ms  sdown         2026-01-01T00:00:00.600Z  aaaaaaaa",
                         "      +400 ms  offered       2026-01-01T00:00:01Z  proof");

@@ -40,7 +40,7 @@ public final class SentinelMistakes {
                                         "SENTINEL SET redis-main auth-pass ",
                                         "",
                                         "PASSWORD"))
-                        .namedBy("10.99.0.12:26379 takes the healthy primary for down", "auth-pass"),
+                        .namedBy("10.99.0.12:26379 reports the healthy primary as down", "auth-pass"),
                 Mistake.of(
                                 "announce-ip",
                                 "redis/redis/pull/1908",

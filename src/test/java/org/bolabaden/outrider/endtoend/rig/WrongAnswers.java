@@ -25,7 +25,7 @@ public record WrongAnswers(Fleet fleet, FleetNode owner, FleetNode other) {
 
         for (FleetNode node : fleet.nodes()) {
             awaitCause(node, "blog", "301, a redirect to itself");
-            awaitCause(node, "panel", "400, which speaks of HTTPS", ":" + TLS_ONLY);
+            awaitCause(node, "panel", "400, which mentions HTTPS", ":" + TLS_ONLY);
             awaitCause(node, "photos", "doorman.invalid");
             awaitCause(node, "nas", "call it lax@file");
             awaitCause(node, "teams", "syntax of Traefik 2");

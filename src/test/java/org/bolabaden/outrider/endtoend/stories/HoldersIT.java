@@ -210,7 +210,7 @@ class HoldersIT {
     void afterTheUpgradeAllNamesAndKeptConnectionsFollowOneTurn() {
         alder.outrider().stop();
         alder.outrider().program(Artefact.command()).start();
-        awaitWords("/api/v1/overview", "ledger has a copy that stands in");
+        awaitWords("/api/v1/overview", "ledger has failed over to a standby copy");
         awaitAnswers(LEDGER, "birch");
         awaitAnswers(SAFE, "alder");
 

@@ -174,7 +174,7 @@ class PassThroughIT {
         assertThat(text)
                 .containsPattern("store1.example.org:443 +served by alder")
                 .containsPattern("ssh@file .*\n.*without TLS")
-                .containsPattern("tenants@file .*\n.*server names that it does not name")
+                .containsPattern("tenants@file .*\n.*is a catch-all or a pattern")
                 .containsPattern("mine@file .*\n.*name in it")
                 .containsPattern("resolver@file .*\n.*UDP router")
                 .doesNotContain("card3@file", "store3@file");

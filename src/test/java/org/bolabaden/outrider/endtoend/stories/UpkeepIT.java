@@ -101,7 +101,7 @@ class UpkeepIT {
         String said = Commands.on(fleet, birch.name(), command).text();
 
         assertThat(said)
-                .contains("closed for visitors", "no session is left", "docs.example.org leads to the same container");
+                .contains("closed for clients", "no session is left", "docs.example.org leads to the same container");
         assertClosed(Visit.of(wiki).by("POST"));
         assertClosed(Visit.of(wiki + "edit"));
         assertClosed(Visit.of(wiki).with("X-Outrider-Hop", "2").with("User-Agent", "outrider/1"));

@@ -280,7 +280,7 @@ class WildcardHostsIT {
         assertThat(birch.outrider()
                         .run("drain", "wildcard.apps.example.org", "--message", "Back at two")
                         .text())
-                .contains("closed for visitors");
+                .contains("closed for clients");
 
         for (FleetNode node : fleet.nodes()) {
             eventually(() ->

@@ -63,7 +63,7 @@ class RequestRoutersAtHomeTest {
     void aLabelThatLostTheNameStillGetsTheVisitorsOfItsOwnNode() throws Exception {
         assertThat(explain(SHOP, node1(Offers.since(label("late", WHOLE, 10), NOW)), node2(PAGES)))
                 .isEqualTo(
-                        "goes to your router 'late@docker' by " + WHOLE + ", which serves this node's visitors alone");
+                        "goes to your router 'late@docker' by " + WHOLE + ", which serves this node's clients alone");
     }
 
     @Test
@@ -125,7 +125,7 @@ class RequestRoutersAtHomeTest {
 
         assertThat(explain("https://old.example.org", here))
                 .isEqualTo(
-                        "goes to your router 'rest@file' by HostRegexp(`.+`), which takes hosts that it does not name");
+                        "goes to your router 'rest@file' by HostRegexp(`.+`), which is a catch-all or a host pattern");
         assertThat(explain("http://old.example.org", here)).isEqualTo(NO_ROUTER);
     }
 }

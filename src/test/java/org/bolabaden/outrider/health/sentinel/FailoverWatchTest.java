@@ -97,7 +97,7 @@ class FailoverWatchTest {
             replica.ask("REPLICAOF", "NO", "ONE");
             replica.ask(
                     "REPLICAOF", "127.0.0.1", Integer.toString(fleet.primary().port()));
-            awaitCauses(following, "one full copy after the other");
+            awaitCauses(following, "keeps starting full resynchronisations");
 
             Files.delete(dump);
             awaitCauses(following);

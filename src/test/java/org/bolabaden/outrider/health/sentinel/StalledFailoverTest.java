@@ -58,7 +58,10 @@ class StalledFailoverTest {
         awaitCause("still wait", "down-after-milliseconds is 300000");
 
         set("down-after-milliseconds", "2000");
-        awaitCause("no replica is fit", unwilling.endpoint() + " has replica-priority 0", dead.endpoint() + " is down");
+        awaitCause(
+                "no replica is eligible",
+                unwilling.endpoint() + " has replica-priority 0",
+                dead.endpoint() + " is down");
 
         listed().forEach(one -> one.ask("SENTINEL", "RESET", fleet.master()));
         awaitCause("no replica is known");
@@ -78,7 +81,7 @@ class StalledFailoverTest {
         fleet.primary().kill();
         set("down-after-milliseconds", "1000");
 
-        awaitCause("no replica is fit", replica.endpoint() + " had lost its link long before");
+        awaitCause("no replica is eligible", replica.endpoint() + " had lost its link long before");
     }
 
     @Test
@@ -101,7 +104,7 @@ class StalledFailoverTest {
 
         fleet.primary().kill();
         awaitCause(
-                "count ghosts",
+                "count unreachable Sentinels",
                 "needs 4 votes and can get 3",
                 fleet.sentinels().getLast().endpoint());
 

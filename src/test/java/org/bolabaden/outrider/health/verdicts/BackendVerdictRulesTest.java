@@ -66,7 +66,7 @@ class BackendVerdictRulesTest {
         BackendHealth first = failed(unknown(), Kind.TLS, 1, PLAIN);
         BackendHealth later = failed(first, Kind.REFUSED, 5, PLAIN);
 
-        assertThat(later.verdict().reason()).isEqualTo("its checks go on failing, now: refused");
+        assertThat(later.verdict().reason()).isEqualTo("its health checks keep failing, now: refused");
         assertThat(later.verdict().evidence().lastFailure()).contains(new FailureReason(Kind.REFUSED));
         assertThat(later.verdict().since()).isEqualTo(at(1));
         assertThat(failed(later, Kind.REFUSED, 9, PLAIN).verdict()).isSameAs(later.verdict());
@@ -185,8 +185,8 @@ class BackendVerdictRulesTest {
         assertThat(health.verdict().since()).isEqualTo(at(0));
         assertThat(health.verdict().rule()).isEqualTo(DecidingRule.ISOLATION);
         assertThat(health.verdict().reason())
-                .isEqualTo("2 checks in a row failed, the last: connect_timeout; but no other host was heard since, so"
-                        + " that this node may be cut off: left as it was");
+                .isEqualTo("2 checks in a row failed, the last: connect_timeout; but no other host has"
+                        + " responded since, so this node may be cut off: the backend keeps its state");
     }
 
     @Test

@@ -148,14 +148,13 @@ class IsolationGuardTest {
         network.run(10);
 
         assertThat(network.board.isolation().orElseThrow().reason())
-                .isEqualTo(
-                        "no other host answers (node0, node1, node2), nor any witness (node99): this node seems to be"
-                                + " cut off; all verdicts on backends elsewhere stay as they are");
+                .isEqualTo("no other host answers (node0, node1, node2), nor any witness (node99):"
+                        + " this node seems to be cut off; all remote backends keep their state");
         assertThat(network.board.verdicts().values()).allSatisfy(verdict -> {
             assertThat(verdict.up()).isTrue();
             assertThat(verdict.rule()).isEqualTo(DecidingRule.ISOLATION);
             assertThat(verdict.evidence().checks()).isEqualTo(3);
-            assertThat(verdict.reason()).contains("connect_timeout").contains("left as it was");
+            assertThat(verdict.reason()).contains("connect_timeout").contains("the backend keeps its state");
         });
     }
 

@@ -383,7 +383,7 @@ class WayRecordTest {
     @Test
     void anAnswerIsToldByItsStatusWithoutItsText() {
         assertThat(answer(500, "<td>DB_PASSWORD</td><td>tulip</td>").words()).isEqualTo("is answered with 500");
-        assertThat(answer(400, "tulip needs TLS").words()).isEqualTo("is answered with 400, which speaks of HTTPS");
+        assertThat(answer(400, "tulip needs TLS").words()).isEqualTo("is answered with 400, which mentions HTTPS");
     }
 
     @Test

@@ -20,14 +20,14 @@ class DeadAddressesTest {
     @Test
     void theDeadNodesAddressIsNamedUntilItIsOut() {
         assertThat(direct.inAnswers(shop("198.51.100.1", "198.51.100.2")))
-                .isEqualTo("DNS still sends visitors there: take 198.51.100.2 out of the records of shop.example.org.");
+                .isEqualTo("DNS still sends clients there: take 198.51.100.2 out of the records of shop.example.org.");
         assertThat(direct.inAnswers(shop("198.51.100.1"))).isEmpty();
         assertThat(direct.inZone(Map.of())).isEmpty();
     }
 
     @Test
     void theLastAddressIsToBeReplaced() {
-        assertThat(direct.inAnswers(shop("198.51.100.2"))).endsWith("put a living node's address in its place.");
+        assertThat(direct.inAnswers(shop("198.51.100.2"))).endsWith("put a running node's address in its place.");
     }
 
     @Test

@@ -362,7 +362,7 @@ class VerdictTest {
 
         assertThat(serving.causes())
                 .extracting(Cause::sentence)
-                .containsExactly("Traefik on b is slow: its visitors wait");
+                .containsExactly("Traefik on b is slow: its clients wait");
         assertThat(takenOut.causes()).singleElement().satisfies(cause -> {
             assertThat(cause.sentence()).isEqualTo("Traefik on b is slow: 2 backends, no site affected");
             assertThat(cause.key()).isEqualTo(serving.causes().getFirst().key());

@@ -146,8 +146,8 @@ final class OrderBook {
             return new OrderTurn(Times.greatest(dueAt(names), now.plusSeconds(1)), "");
         }
         OrderTurn turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
-        return turn.orLater(new OrderTurn(
-                pace(names), "this node keeps to the CA's limit of requests in three hours, and goes on by itself"));
+        return turn.orLater(
+                new OrderTurn(pace(names), "this node has reached the CA's three-hour rate limit, and retries later"));
     }
 
     private Instant pace(NameSet names) {

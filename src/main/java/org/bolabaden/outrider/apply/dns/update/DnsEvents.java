@@ -73,14 +73,14 @@ final class DnsEvents {
     void failed(String why) {
         if (!failing.filter(why::equals).isPresent()) {
             failing = Optional.of(why);
-            events.emit(Event.warn("dns_failed").reason(why + "; it is tried again, and what is in the zone stays"));
+            events.emit(Event.warn("dns_failed").reason(why + "; Outrider retries, and the existing records stay"));
         }
     }
 
     void recovered() {
         if (failing.isPresent()) {
             failing = Optional.empty();
-            events.emit(Event.info("dns_recovered").reason("the zone can be kept again"));
+            events.emit(Event.info("dns_recovered").reason("DNS updates work again"));
         }
     }
 }

@@ -26,7 +26,7 @@ record NameServer(Endpoint endpoint) {
     private static final int NOTAUTH = 9;
     private static final Map<Integer, String> RCODES = Map.of(
             1, "FORMERR: it does not understand the message",
-            2, "SERVFAIL: it cannot do it, its log says why",
+            2, "SERVFAIL: the server failed, its log says why",
             3, "NXDOMAIN",
             4, "NOTIMP: it takes no updates",
             5, "REFUSED: it is not allowed, expected allow-update or an update-policy for the key",

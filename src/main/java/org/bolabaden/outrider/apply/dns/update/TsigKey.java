@@ -31,7 +31,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
             "hmac-sha384", "HmacSHA384",
             "hmac-sha512", "HmacSHA512");
     private static final Map<Integer, String> ERRORS = Map.of(
-            16, "the server does not take the signature: the secret is another (BADSIG)",
+            16, "the server does not take the signature: the secret is wrong (BADSIG)",
             17, "the server does not know the key (BADKEY)",
             18, "the clocks of this node and the server differ too much (BADTIME)",
             22, "the server wants a longer signature (BADTRUNC)");

@@ -43,7 +43,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
         Optional<ZoneException> conflict = Optional.empty();
         for (int reading = 0; reading < MOST_READINGS; reading++) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("these records are kept no more");
+                throw new InterruptedException("these records are no longer managed");
             }
             List<DnsStatus.OfSet> sets = look(zone, names, wanted.get(), planning);
             witness.read(sets);
@@ -54,8 +54,8 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
             }
             conflict = apply(changes);
         }
-        throw conflict.orElseGet(() -> ZoneException.because(
-                "the zone is changed by another program all the time, expected to find it at rest"));
+        throw conflict.orElseGet(() ->
+                ZoneException.because("the zone keeps being changed by another program, so Outrider cannot update it"));
     }
 
     /** Reads the zone and plans its changes, without making them. */

@@ -48,10 +48,9 @@ public final class CheckAdvice {
                     .flatMap(backend -> bound(backend, mapping, actual).stream())
                     .anyMatch(ServerState::serving);
             if (!down.isEmpty() && otherServes) {
-                lines.add(
-                        service.name() + ": HAProxy's own check holds " + names(down) + " down, which ours may not see."
-                                + " So that Outrider asks the same, write into services.yaml: "
-                                + remedy(service, down.getFirst()));
+                lines.add(service.name() + ": HAProxy's own check holds " + names(down)
+                        + " down, which ours may not see. So that Outrider runs"
+                        + " the same health check, write into services.yaml: " + remedy(service, down.getFirst()));
             }
         }
         return lines;
@@ -66,7 +65,8 @@ public final class CheckAdvice {
                         && !ServerMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()
-                ? Optional.of("so that Outrider asks the same, write into services.yaml: " + remedy(service, server))
+                ? Optional.of("so that Outrider runs the same health check, write into services.yaml: "
+                        + remedy(service, server))
                 : Optional.empty();
     }
 

@@ -50,8 +50,8 @@ final class OldWorkerSessions {
     OldWorkers.Found cut(Predicate<ServerRef> stale, long current, boolean up) {
         if (workers.isEmpty()) {
             if (reloaded.get()) {
-                tell("haproxy.master_socket is not set, so sessions in the workers that a reload left behind stay"
-                        + " with the primary that they have");
+                tell("haproxy.master_socket is not set, so sessions in the workers"
+                        + " that a reload left behind stay connected to a former primary");
             }
             return new OldWorkers.Found(Map.of(), true);
         }
@@ -79,7 +79,7 @@ final class OldWorkerSessions {
             silent = up;
             silentSince = now;
         } else if (now - silentSince >= PATIENCE) {
-            tell(why.getMessage() + ", so sessions in old workers stay with the primary that they have");
+            tell(why.getMessage() + ", so sessions in old workers stay connected to a former primary");
         }
     }
 

@@ -239,7 +239,7 @@ public final class BackendDifferences {
         return Optional.ofNullable(elsewhere.get(place(now)))
                 .map(twin -> new Difference(
                         twin + " leads to " + place(now) + " too, and no check or drain of Outrider's applies there.",
-                        "Add a service with the other backend's name to steer that one too."));
+                        "Add a service with the other backend's name to manage that backend too."));
     }
 
     private static Optional<Difference> when(boolean differs, Supplier<String> found, String remedy) {

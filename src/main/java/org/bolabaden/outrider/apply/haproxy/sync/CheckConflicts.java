@@ -122,10 +122,10 @@ final class CheckConflicts {
                 .service(service.name())
                 .change("up", "down")
                 .reason("HAProxy's own check holds " + CheckAdvice.names(down)
-                        + " down while ours passes: it asks for more, and stands."
+                        + " down while ours passes: it is stricter, and takes precedence."
                         + (planned.exclusive()
                                 ? ""
-                                : " Have Outrider ask the same, in services.yaml: "
+                                : " Give Outrider the same health check, in services.yaml: "
                                         + CheckAdvice.remedy(service, down.getFirst()))));
     }
 
@@ -140,7 +140,7 @@ final class CheckConflicts {
     }
 
     private boolean settle(ServerRef ref, DesiredState.@Nullable Server server) {
-        Event event = Event.info("haproxy_check_agrees").reason("HAProxy's own check of " + ref + " no longer objects");
+        Event event = Event.info("haproxy_check_agrees").reason("HAProxy's own check of " + ref + " no longer fails");
         events.emit(
                 server == null
                         ? event

@@ -44,12 +44,12 @@ record NewServerOptions(
         if (alike.isEmpty()) {
             return configured.servers().isEmpty()
                     ? alone()
-                    : new ServerReach.Unknown("no other is reached by a URL like it", ServerOptions.PLAIN);
+                    : new ServerReach.Unknown("no other server has a similar URL", ServerOptions.PLAIN);
         }
         List<ServerOptions> patterns = alike.stream().map(this::pattern).toList();
         ServerOptions options = filled(patterns.getFirst());
         if (configured.conditional()) {
-            return new ServerReach.Unknown("what the others have depends on an .if", options);
+            return new ServerReach.Unknown("the other servers' options depend on an .if", options);
         }
         for (int i = 1; i < patterns.size(); i++) {
             if (!patterns.get(i).equals(patterns.getFirst())) {
@@ -58,7 +58,7 @@ record NewServerOptions(
         }
         return notItsOwn(patterns.getFirst(), patterns.size())
                 .<ServerReach>map(option -> new ServerReach.Unknown(
-                        "'" + option + "' of " + alike.getFirst().name() + " may be that one's own", options))
+                        "'" + option + "' of " + alike.getFirst().name() + " may apply only to that server", options))
                 .orElseGet(() -> sayable(options));
     }
 
@@ -148,7 +148,7 @@ record NewServerOptions(
         return only(patterns.getFirst(), patterns.get(other))
                 .map(option -> differ(first, second, option))
                 .or(() -> only(patterns.get(other), patterns.getFirst()).map(option -> differ(second, first, option)))
-                .orElse("the others are not reached alike");
+                .orElse("the other servers' options differ");
     }
 
     private static String differ(Line one, Line other, String option) {

@@ -121,7 +121,7 @@ final class ServerAdditions {
      */
     private static ServerReach unlessByReload(ServerReach reach, WorkerInfo worker) {
         return reach.options().has("cookie") && worker.version().startsWith("2.")
-                ? new ServerReach.Unknown("HAProxy 2 takes a server with a cookie by a reload alone", reach.options())
+                ? new ServerReach.Unknown("HAProxy 2 needs a reload to add a server with a cookie", reach.options())
                 : reach;
     }
 
@@ -183,7 +183,7 @@ final class ServerAdditions {
 
     private void tell(AddServer add, ServerReach.Unknown unknown, Optional<Backend> backend) {
         Event event = Event.warn("server_not_added")
-                .reason("not added to HAProxy at run time, since it is not certain how it has to be reached: "
+                .reason("not added to HAProxy at run time, since its connection options are uncertain: "
                         + unknown.why() + "; write '"
                         + add.reached(unknown.options(), add.initial()).configured() + "' into backend "
                         + add.server().backend() + " in haproxy.cfg, corrected where need be, and reload HAProxy");

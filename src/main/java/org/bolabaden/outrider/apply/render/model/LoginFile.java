@@ -59,7 +59,8 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
         } catch (IOException unreadable) {
             return new LoginFile(
                     Map.of(),
-                    List.of("basic_auth: " + unreadable.getMessage() + "; nobody gets in until it can be read"));
+                    List.of("basic_auth: " + unreadable.getMessage()
+                            + "; all clients are refused until it can be read"));
         }
     }
 
@@ -78,12 +79,12 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
             } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#") && faults.size() < MOST_FAULTS) {
                 faults.add("basic_auth: " + file + ":" + (at + 1) + ": is no login that "
                         + (proxy == Proxy.HAPROXY ? "HAProxy" : "Traefik")
-                        + " can verify, and lets nobody in; expected a line of htpasswd -B");
+                        + " can verify, and admits no client; expected a line of htpasswd -B");
             }
         }
         if (hashes.isEmpty() && faults.isEmpty()) {
-            faults.add(
-                    "basic_auth: " + file + ": has no login, so that nobody gets in; expected a line of htpasswd -B");
+            faults.add("basic_auth: " + file
+                    + ": has no login, so that all clients are refused; expected a line of htpasswd -B");
         }
         return new LoginFile(hashes, faults);
     }

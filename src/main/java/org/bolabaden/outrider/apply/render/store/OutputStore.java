@@ -249,7 +249,7 @@ public final class OutputStore {
     private void recovered() {
         if (refused && savedInRound && !refusedInRound) {
             refused = false;
-            events.emit(Event.info("state_written").reason(directory + ": the disk takes it again"));
+            events.emit(Event.info("state_written").reason(directory + ": it is writable again"));
         }
     }
 

@@ -80,7 +80,7 @@ public final class RegistryHistory {
             unsaved = Optional.empty();
             if (lastWarnings.remove(NOT_WRITTEN) != null) {
                 events.emit(Event.info("state_written")
-                        .reason(store.directory() + ": the disk takes it again, and has what runs"));
+                        .reason(store.directory() + ": it is writable again, and has the running version"));
             }
         } catch (IOException refused) {
             unsaved = Optional.of(new Unkept(loaded, since));

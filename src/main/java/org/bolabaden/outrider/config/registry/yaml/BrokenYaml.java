@@ -129,7 +129,7 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
     private Optional<String> indented() {
         return when(
                 problem.contains("but found '<block"),
-                "the line is indented otherwise than those that it belongs to, expected the same number of spaces");
+                "the line is indented differently from the rest of its block, expected the same number of spaces");
     }
 
     private static Optional<String> when(boolean so, String remedy) {

@@ -109,8 +109,8 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
                 .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
                 .distinct()
                 .map(host -> host
-                        + " is a private name, and every node serves it, one with a public address to strangers too: write"
-                        + " discovery: {names: [\"!" + host
+                        + " is a private name, and every node serves it, even to the internet"
+                        + " if the node is public: write discovery: {names: [\"!" + host
                         + "\"]} into services.yaml, or list it there without ! if that is meant");
     }
 }

@@ -101,11 +101,11 @@ public final class FleetLinks implements AutoCloseable {
                 .forEach(node -> events.emit(Event.warn("traefik_slow")
                         .backend(node)
                         .reason("Traefik on " + node
-                                + " is slow to answer new connections, so Outrider asks it less often")));
+                                + " is slow to answer new connections, so Outrider probes it less often")));
         changes.ended()
                 .forEach(node -> events.emit(Event.info("traefik_slow_ended")
                         .backend(node)
-                        .reason("Traefik on " + node + " has given no late answer for some seconds")));
+                        .reason("Traefik on " + node + " responds in time again")));
     }
 
     /** Returns the thread of the hop tests, which the caller starts. */

@@ -133,8 +133,8 @@ public record HopAdvice(HopChoices fleet) {
 
     private Stream<String> proxyLine(EdgeScheme scheme) {
         return Stream.of("requests from other nodes arrive at " + fleet.ownEntryPoint(scheme)
-                + " with that node's address in place of the"
-                + " visitor's, so routes that may judge by address are local only: " + remedy(scheme));
+                + " with that node's address in place of the client's, so routes"
+                + " that may depend on that address are local only: " + remedy(scheme));
     }
 
     private Stream<String> trustedIps(EdgeScheme scheme) {
@@ -146,21 +146,21 @@ public record HopAdvice(HopChoices fleet) {
             return Stream.empty();
         }
         return Stream.of((comesByHeaders(scheme) ? "" : "while another node's HAProxy is down, ")
-                + "applications see another node in place of the visitor who comes by it: give Traefik --entryPoints."
+                + "applications see the forwarding node's address instead of the client's: give Traefik --entryPoints."
                 + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
     }
 
     private String applications() {
-        return "an application with its own list of trusted proxies takes another node for the visitor who comes by it, and may spare"
-                + " him the login: add " + String.join(", ", fleet.nodes().ofAll()) + " to that list";
+        return "an application with its own list of trusted proxies sees the forwarding"
+                + " node as the client, and may skip authentication: add "
+                + String.join(", ", fleet.nodes().ofAll()) + " to that list";
     }
 
     private static Stream<String> limits(EdgeSettings edge) {
         return edge.limitsByAddress().stream()
-                .map(
-                        name -> "the rate limit " + name
-                                + " takes all visitors of another node for one: set up the PROXY hop, or give it"
-                                + " sourceCriterion.requestHeaderName with the header that has the visitor's address, such as X-Real-Ip");
+                .map(name -> "the rate limit " + name
+                        + " counts all clients behind another node as one IP address: set up the PROXY hop, or give it sourceCriterion.requestHeaderName"
+                        + " with the header that has the client's address, such as X-Real-Ip");
     }
 
     private Stream<String> ownHop(NodeEntryPoint entryPoint) {
@@ -169,8 +169,7 @@ public record HopAdvice(HopChoices fleet) {
             return Stream.of(new HopObstacles(fleet).masquerading(entryPoint));
         }
         if (hop.kind() != NodeHop.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
-            return Stream.of(
-                    "requests for " + entryPoint.node() + " go without the visitor's address: " + hop.reason());
+            return Stream.of("requests for " + entryPoint.node() + " go without the client's address: " + hop.reason());
         }
         return Stream.empty();
     }

@@ -49,7 +49,7 @@ public final class HopEvents {
     private static Event event(NodeHop hop) {
         String requests = hop.scheme().word() + " requests for " + hop.node();
         return hop.kind() == NodeHop.Kind.PROXY
-                ? Event.info("hop_proven").reason(requests + " go through HAProxy, with the visitor's address")
-                : Event.warn("hop_lost").reason(requests + " go without the visitor's address: " + hop.reason());
+                ? Event.info("hop_proven").reason(requests + " go through HAProxy, with the client's address")
+                : Event.warn("hop_lost").reason(requests + " go without the client's address: " + hop.reason());
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.own.HeaderHopJudge;
 public record HopObstacles(HopChoices choices) {
     private static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
-                    + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since strangers can arrive with it too";
+                    + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since outside clients can have it too";
 
     /**
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
@@ -45,8 +45,8 @@ public record HopObstacles(HopChoices choices) {
         }
         if (!here.guards().containsAll(needs.repeated())) {
             return Optional.of("the entry point of " + entryPoint.node()
-                    + " has a middleware that may judge by address, and this node's"
-                    + " entry point does not have the same");
+                    + " has a middleware that may depend on the client's address,"
+                    + " and this node's entry point does not have the same");
         }
         return needs.level() == HopNeeds.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
@@ -64,8 +64,8 @@ public record HopObstacles(HopChoices choices) {
                         .areAllIn(choices.settingsOf(first)
                                 .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
-            return Optional.of("its requests go by way of " + first.node()
-                    + ", which does not believe that header from the nodes");
+            return Optional.of(
+                    "its requests go by way of " + first.node() + ", which does not trust that header from the nodes");
         }
         List<String> believed = Stream.concat(
                         choices.offersOf(entryPoint).factsAt(entryPoint.scheme()).stream()
@@ -78,16 +78,16 @@ public record HopObstacles(HopChoices choices) {
                         .isEmpty())
                 .findFirst()
                 .map(range ->
-                        "this node believes that header from " + range + ", and " + entryPoint.node() + " does not");
+                        "this node trusts that header from " + range + ", and " + entryPoint.node() + " does not");
     }
 
     private String atOtherEntryPoint(NodeEntryPoint entryPoint) {
         return choices.proof(entryPoint).isEmpty()
-                ? "the way to " + entryPoint.node() + " is not proven yet"
+                ? "the hop to " + entryPoint.node() + " is not proven yet"
                 : choices.edge(entryPoint).orElseThrow() + " does not lead to the entry point " + entryPoint(entryPoint)
                         + " of "
                         + entryPoint.node()
-                        + ", where its visitors arrive; publish that entry point at the node's address, or correct discovery.edge there";
+                        + ", where its clients arrive; publish that entry point at the node's address, or correct discovery.edge there";
     }
 
     String whyNoProxy(NodeEntryPoint entryPoint) {
@@ -102,7 +102,7 @@ public record HopObstacles(HopChoices choices) {
                     + " proxyProtocol.insecure and notAppendXForwardedFor";
         }
         if (choices.takesProxy(entryPoint)) {
-            return choices.known().faults().getOrDefault(entryPoint, "the way through HAProxy is not proven yet");
+            return choices.known().faults().getOrDefault(entryPoint, "the hop through HAProxy is not proven yet");
         }
         return choices.wantsProxy(entryPoint)
                         && choices.proof(entryPoint)
@@ -121,8 +121,8 @@ public record HopObstacles(HopChoices choices) {
 
     String masquerading(NodeEntryPoint entryPoint) {
         return entryPoint.node()
-                + " sees this node under another address than the one in services.yaml, as happens when Docker's gateway"
-                + " masquerades, so its applications see that address for every visitor of this node; on "
+                + " sees this node under another address than the one in services.yaml, as happens when Docker's"
+                + " gateway masquerades, so its applications see that address for every client of this node; on "
                 + entryPoint.node()
                 + ", " + END_MASQUERADING;
     }

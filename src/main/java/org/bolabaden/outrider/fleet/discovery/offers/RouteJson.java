@@ -191,8 +191,8 @@ public final class RouteJson {
         if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
             unknown.add("the value of needs");
         }
-        String cause =
-                "its offer has what this release does not know (" + String.join(", ", unknown) + "); upgrade this node";
+        String cause = "its route has a setting that this release does not know (" + String.join(", ", unknown)
+                + "); upgrade this node";
         return unknown.isEmpty()
                 ? variant
                 : variant.with(

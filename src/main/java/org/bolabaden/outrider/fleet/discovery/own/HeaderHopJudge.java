@@ -72,7 +72,7 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
     public static String orHarmless(HopNeeds needs) {
         return needs.certain()
                 ? ""
-                : ". Or, if it lets in the same visitors from any address, name it under discovery.harmless in services.yaml";
+                : ". Or, if it lets in the same clients from any address, name it under discovery.harmless in services.yaml";
     }
 
     /**
@@ -112,7 +112,7 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
                                 && ADDRESS_HEADER.matcher(matcher.argument()).matches()));
         if (byAddress) {
             return HopNeeds.of(
-                    Level.ADDRESS, "the rule of " + router.shortName() + " asks for the visitor's address", true);
+                    Level.ADDRESS, "the rule of " + router.shortName() + " asks for the client's address", true);
         }
         return router.rule().isEmpty()
                 ? HopNeeds.of(Level.ADDRESS, "the rule of " + router.shortName() + " cannot be read", false)
@@ -145,7 +145,7 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
         return getsVisitorAddress(middleware)
                 ? HopNeeds.of(
                         Level.FORWARDED,
-                        "the login " + middleware.name() + " takes the visitor's address from X-Forwarded-For",
+                        "the login " + middleware.name() + " takes the client's address from X-Forwarded-For",
                         false)
                 : HopNeeds.of(Level.ADDRESS, doubt.get(), false);
     }
@@ -156,15 +156,15 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
      */
     private static Optional<String> doubt(Middleware middleware) {
         if (middleware.type().equals("plugin")) {
-            return Optional.of(" is a plugin, which may judge by address");
+            return Optional.of(" is a plugin, which may depend on the client's address");
         }
         if (!middleware.unknownKeys().isEmpty()) {
             return Optional.of(unknown(middleware));
         }
         if (middleware.type().equals("forwardauth")) {
             return Optional.of(
-                    " would tell its login server a node's address in place of the visitor's (it is told the visitor's with"
-                            + " trustForwardHeader, and the nodes in the entry point's forwardedHeaders.trustedIPs)");
+                    " would tell its auth server a node's address in place of the client's (it is told the client's"
+                            + " with trustForwardHeader, and the nodes in the entry point's forwardedHeaders.trustedIPs)");
         }
         return BLIND_TO_ADDRESSES.contains(middleware.type()) || isList(middleware)
                 ? Optional.empty()
@@ -209,10 +209,7 @@ public record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoi
         }
         return nodes.areAllIn(ranges.getFirst())
                 ? HopNeeds.NONE.allowing(ranges.getFirst())
-                : HopNeeds.of(
-                                Level.ADDRESS,
-                                name + " would judge a node's address, and does not let all nodes in",
-                                true)
+                : HopNeeds.of(Level.ADDRESS, name + " would see a node's address, and does not allow all nodes", true)
                         .allowing(ranges.getFirst());
     }
 

@@ -48,7 +48,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
         boolean namesNone =
                 rule.get().hosts().isEmpty() && HostPatterns.in(rule.get()).isEmpty();
         if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
-            return Optional.of("its rule names no host that all its requests are for");
+            return Optional.of("its rule is not limited to a host name");
         }
         return byTls;
     }

@@ -181,11 +181,11 @@ final class OfferCollector {
         }
         boolean tls = router.tlsOptions().isPresent();
         return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")
-                + ", where visitors of other nodes do not arrive"
+                + ", where clients of other nodes do not arrive"
                 + names.of(tls ? EdgeScheme.HTTPS : EdgeScheme.HTTP)
                         .map(name -> ", expected " + name)
                         .orElse("; traefik." + (tls ? "https" : "http")
-                                + "_entrypoint in watcher.yaml names the entry point for visitors");
+                                + "_entrypoint in watcher.yaml names the entry point for clients");
     }
 
     private void keep(Router router, Set<String> hosts, List<String> all, String why) {

@@ -42,7 +42,7 @@ public record OwnSharing(LocalOnlyRules local, NameOwners owners, NodeAddresses 
                 .distinct()
                 .collect(Collectors.joining(","));
         return Optional.of(
-                "it needs TLS passthrough, with the visitor's address: give this node's Traefik --entryPoints."
+                "it needs TLS passthrough, with the client's address: give this node's Traefik --entryPoints."
                         + entryPoint.name() + ".proxyProtocol.trustedIPs=" + all);
     }
 }

@@ -146,7 +146,7 @@ public record RefusedRouters(
                                 + " to Traefik's static configuration, and restart Traefik."))
                 .orElseGet(() -> OF_THE_RULE.matcher(errors).find()
                         ? ofRule(router)
-                        : "Correct what Traefik names, in "
+                        : "Fix the error that Traefik reports, in "
                                 + (isLabel(router) ? "the container's labels." : "the router's definition."));
     }
 

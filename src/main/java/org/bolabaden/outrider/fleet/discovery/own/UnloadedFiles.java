@@ -104,9 +104,9 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 new StepFault(
                         VisitorStep.OWNER_ROUTER,
                         "invalid_file",
-                        "a mistake that stops Traefik's file provider",
+                        "an error that stops Traefik's file provider",
                         file.path() + " on " + self + " " + why,
-                        "Correct what Traefik's log names, or remove the file." + STOPS_ALL,
+                        "Fix the error in Traefik's log, or remove the file." + STOPS_ALL,
                         false));
     }
 
@@ -115,7 +115,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
         return new StepFault(
                 VisitorStep.OWNER_ROUTER,
                 "invalid_file",
-                outage ? "a router that Traefik has not loaded" : "a mistake that stops Traefik's file provider",
+                outage ? "a router that Traefik has not loaded" : "an error that stops Traefik's file provider",
                 file.path() + (line == 0 ? "" : ":" + line) + " on " + self + " is no valid " + file.format(),
                 "Correct that file, or remove it." + STOPS_ALL,
                 outage);
@@ -127,8 +127,8 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 "file_not_loaded",
                 "a router that Traefik has not loaded",
                 file.path() + " on " + self + " has a router for it, and Traefik has none",
-                "Correct what Traefik's log names. Usual mistakes are an empty section such as 'middlewares: {}', an unknown key, and a"
-                        + " router's name that another file has too." + STOPS_ALL,
+                "Fix the error in Traefik's log. Common errors are an empty section such as 'middlewares:"
+                        + " {}', an unknown key, and a router's name that another file has too." + STOPS_ALL,
                 true);
     }
 }

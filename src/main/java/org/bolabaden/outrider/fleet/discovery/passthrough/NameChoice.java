@@ -173,9 +173,8 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
 
     private Optional<String> refusal(PassEntryPoint at) {
         if (at.settings().proxyProtocol().insecure()) {
-            return Optional.of(
-                    "this node's entry point " + at.name()
-                            + " has proxyProtocol.insecure, so a visitor could choose his address; use proxyProtocol.trustedIPs");
+            return Optional.of("this node's entry point " + at.name()
+                    + " has proxyProtocol.insecure, so a client could spoof its address; use proxyProtocol.trustedIPs");
         }
         if (shared().findAny().isPresent()) {
             return Optional.empty();

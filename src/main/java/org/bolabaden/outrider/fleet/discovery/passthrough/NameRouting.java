@@ -264,7 +264,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         List<NodeName> blocking = leases.blocking(choice.name());
         return blocking.isEmpty()
                 ? "the Outrider of " + owner.node()
-                        + " has not agreed to it yet; it must be running, and hear this node"
+                        + " has not agreed to it yet; it must be running, and reach this node"
                 : blocking.getFirst()
                         + " may still pass other nodes' connections for it to this node, and a connection passes"
                         + " three nodes at the most; start its Outrider, or remove it from services.yaml";
@@ -276,8 +276,8 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 .orElse("its address");
         return isIn(portTests.silent(), owner)
                 ? owner.node() + " does not answer at " + address
-                        + ", and TLS passthrough needs a direct link: it goes by way of no third node"
-                : "it is not proven that " + owner.node() + " takes the visitor's address from this node at " + address
+                        + ", and TLS passthrough needs a direct link: a third node cannot relay it"
+                : "it is not proven that " + owner.node() + " takes the client's address from this node at " + address
                         + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
                         + owner.claim().entryPoint() + ".proxyProtocol.trustedIPs="
                         + String.join(",", choice.fleet().addresses());

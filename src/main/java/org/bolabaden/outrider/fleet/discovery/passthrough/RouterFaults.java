@@ -37,8 +37,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                     + " a tcp service in services.yaml or the label outrider.tcp shares a whole port");
         }
         Stream<String> unnamed = router.rule().orElseThrow().takesUnnamedHosts()
-                ? Stream.of(
-                        "its rule takes server names that it does not name; only a name in HostSNI is passed through")
+                ? Stream.of("its rule is a catch-all or a pattern; only a name in HostSNI is passed through")
                 : Stream.empty();
         return Stream.concat(
                 unnamed,

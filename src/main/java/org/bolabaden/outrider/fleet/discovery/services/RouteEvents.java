@@ -36,7 +36,7 @@ public final class RouteEvents {
             if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
                 events.add(Event.warn("route_contested").service(name).reason(contest(route)));
             } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
-                events.add(Event.info("route_settled").service(name).reason("all nodes that have it have the same"));
+                events.add(Event.info("route_settled").service(name).reason("all its nodes run the same application"));
             }
         });
         return events;
@@ -63,9 +63,9 @@ public final class RouteEvents {
         boolean copies = other.getValue().application().equals(route.route().application());
         return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
                 + nodes(route.nodes()) + " (" + describe(route.route())
-                + "), and serves it to its own visitors alone: "
+                + "), and serves it to its own clients alone: "
                 + (copies ? "give both the same login and IP allowlist, " : "")
-                + "give one of them another host name, or say in services.yaml whose it is: http: {"
+                + "give one of them another host name, or assign it to a node in services.yaml: http: {"
                 + route.route().host().yamlKey() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";
     }

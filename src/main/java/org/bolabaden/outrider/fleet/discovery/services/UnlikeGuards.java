@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public record UnlikeGuards(SharedRoute route) {
     private static final String REMEDY =
-            "If they let in the same visitors, give the middlewares the same names on all nodes. If not, add the missing one.";
+            "If they let in the same clients, give the middlewares the same names on all nodes. If not, add the missing one.";
 
     public static Stream<UnlikeGuards> among(List<SharedRoute> routes) {
         return routes.stream()
@@ -45,7 +45,7 @@ public record UnlikeGuards(SharedRoute route) {
         return Cause.ofConfiguration(
                 CauseKind.GUARDS,
                 route.name().value(),
-                "the copies of " + route.route().host() + " may let in different visitors",
+                "the copies of " + route.route().host() + " may let in different clients",
                 what(),
                 REMEDY,
                 now);

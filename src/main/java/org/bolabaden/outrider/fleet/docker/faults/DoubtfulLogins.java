@@ -170,7 +170,7 @@ final class DoubtfulLogins {
                         .filter(this::hasLogin)
                         .map(guarded -> note(
                                 "service " + service + " " + guarded.container().place(),
-                                "visitors of " + other.hosts() + " reach "
+                                "clients of " + other.hosts() + " reach "
                                         + guarded.container().place() + " without its login",
                                 "the labels of " + other.container().place() + " and "
                                         + guarded.container().place() + " both define the service " + service
@@ -194,7 +194,7 @@ final class DoubtfulLogins {
                         "hash " + login.name(),
                         "no password fits a user of the login " + login.name(),
                         "the labels of " + one.container().place()
-                                + " give that user no whole hash of bcrypt, MD5 or SHA-1",
+                                + " give that user no complete bcrypt, MD5 or SHA-1 hash",
                         "Make the line by 'htpasswd -nB USER'. Double each $ in a Compose file, and nowhere else."));
     }
 

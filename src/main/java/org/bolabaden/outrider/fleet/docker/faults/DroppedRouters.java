@@ -98,12 +98,13 @@ public final class DroppedRouters {
         if (routers().noneMatch(router -> router.provider().equals(LabelAdapter.PROVIDER))) {
             return new DropReason(
                     "no_provider",
-                    "it takes the labels of no container",
+                    "it reads no container's labels",
                     "Read Traefik's log. Its Docker provider must be on, reach Docker's socket, and be new enough for Docker's API.");
         }
         return new DropReason(
                 "dropped",
-                "of a label's value, of the networks of " + one.container().place() + ", or of its constraints",
+                "a label has an invalid value, or Traefik cannot use the networks of "
+                        + one.container().place() + ", or its constraints exclude the container",
                 "Search Traefik's log for " + one.container().name()
                         + ". If another proxy serves the container, set the label outrider.enable=false.");
     }

@@ -119,7 +119,7 @@ public record LoginServers(List<Container> running, TraefikConfig traefik) {
                 : "In the address of " + login.name() + ", replace " + address.group("server") + " by " + server;
         return edit + ", and run 'docker compose up -d'."
                 + (address.group("scheme").equals("https")
-                        ? " The login server's certificate must have that address."
+                        ? " The auth server's certificate must have that address."
                         : "");
     }
 }

@@ -104,7 +104,7 @@ public record PassedService(Service service, PassedCopies copies) {
                         CauseKind.SPLIT_HOST,
                         service.name().value(),
                         "the paths of " + copies.name().host() + " lie on different nodes",
-                        why + "; with client certificates, a visitor's connection goes to one node as a whole",
+                        why + "; with client certificates, a client's connection goes to one node as a whole",
                         "Run all containers of this host on the same nodes, or give each part a host name of its own.",
                         now));
     }

@@ -16,7 +16,7 @@ final class CommandCheck extends TimedTask {
      */
     static final int MOST = 16;
 
-    private static final Result FAULT = new Result.NotStarted("a fault in Outrider");
+    private static final Result FAULT = new Result.NotStarted("a bug in Outrider");
 
     private final long openedNanos;
     private final Thread thread;

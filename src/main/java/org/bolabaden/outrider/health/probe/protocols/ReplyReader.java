@@ -104,7 +104,7 @@ final class ReplyReader {
         for (int at = Math.max(read, searched); at < filled - 1; at++) {
             if (bytes[at] == '\r') {
                 if (bytes[at + 1] != '\n') {
-                    throw new RedisProtocolException("a line of its answer ends in a way that none does");
+                    throw new RedisProtocolException("a line of its answer has an invalid line ending");
                 }
                 searched = at;
                 return at;
@@ -121,7 +121,7 @@ final class ReplyReader {
         try {
             return Long.parseLong(digits);
         } catch (NumberFormatException e) {
-            throw new RedisProtocolException("a length or a number in its answer is none");
+            throw new RedisProtocolException("a length or a number in its answer is invalid");
         }
     }
 
@@ -140,7 +140,7 @@ final class ReplyReader {
         }
         String text = new String(bytes, from, (int) length, StandardCharsets.UTF_8);
         if (bytes[end] != '\r' || bytes[end + 1] != '\n') {
-            throw new RedisProtocolException("a text in its answer is not as long as it says");
+            throw new RedisProtocolException("a string in its answer has the wrong length");
         }
         take(end + 2);
         add(new Reply.Text(text));

@@ -39,7 +39,7 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
 
     private FailoverDecision decide() {
         if (!situation.quorate()) {
-            return new FailoverDecision.Keep("no majority of the sentinels is heard: "
+            return new FailoverDecision.Keep("no majority of the sentinels is reachable: "
                     + situation.voices().size() + " of " + situation.roster().size());
         }
         return byVotes()
@@ -151,7 +151,7 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
                     epoch.after(named.epoch()),
                     named.address() + " says master; " + names(named));
         }
-        String silent = names(named) + ", which does not say master";
+        String silent = names(named) + ", which does not have the role master";
         return later && standing.primary().isPresent()
                 ? new FailoverDecision.Depose(epoch, silent)
                 : new FailoverDecision.Keep(silent);

@@ -25,7 +25,7 @@ record ManualPromotion(FailoverInput situation, Named named) {
         Endpoint candidate = named.address();
         Optional<Endpoint> present = situation.standing().primary();
         if (!situation.saysMaster(candidate)) {
-            return Optional.of("it does not say master");
+            return Optional.of("it does not have the role master");
         }
         if (situation.standing().stale().containsKey(candidate)
                 && present.filter(old -> situation.saysReplicaOf(old, candidate))

@@ -49,7 +49,7 @@ public record MasterTracker(
                 followed,
                 standing,
                 SentinelReports.none(followed, now),
-                new FailoverDecision.Keep("no sentinel has been heard yet"),
+                new FailoverDecision.Keep("no sentinel has responded yet"),
                 now,
                 false,
                 CutOffWatch.begin(now),

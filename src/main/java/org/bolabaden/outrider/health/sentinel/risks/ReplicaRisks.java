@@ -34,7 +34,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         .filter(ConnectionError::isRefusedLogin)
                         .map(_ -> otherPassword(at))
                         .or(() -> silent(server));
-            case RedisRole.Master _ -> Optional.of(noReplica(at, "it says master, and so does the primary " + primary));
+            case RedisRole.Master _ ->
+                Optional.of(noReplica(at, "it has the role master, and so does the primary " + primary));
             case RedisRole.Replica replica
             when replica.of().equals(primary) ->
                 replica.linked()
@@ -133,7 +134,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
         List<Endpoint> attached =
                 known.attached().map(AttachedReplicas::addresses).orElse(List.of());
         if (copies > Math.max(attached.size(), known.servers().size() - 1)) {
-            return copying(replica, "the primary " + primary + " begins one full copy after the other")
+            return copying(replica, "the primary " + primary + " keeps starting full resynchronisations")
                     .afterSentinelsRound();
         }
         return attached.contains(replica)

@@ -153,7 +153,7 @@ final class SentinelRisks {
         }
         return Optional.of(new FailoverRisk(
                 "login " + sentinel,
-                "the Sentinel at " + sentinel + " takes the healthy primary for down",
+                "the Sentinel at " + sentinel + " reports the healthy primary as down",
                 primary + " answers this node, so that Sentinel has a wrong auth-pass, or does not reach it",
                 "Send 'SENTINEL SET " + master + " auth-pass PASSWORD' to " + sentinel
                         + ", with the primary's password. If that does not help, open " + primary + " to "

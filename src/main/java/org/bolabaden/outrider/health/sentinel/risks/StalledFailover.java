@@ -96,7 +96,7 @@ record StalledFailover(FailoverReadiness known) {
                         : new Obstacle(
                                 "too few votes",
                                 count + "; a primary still answers " + FailoverRisk.list(content),
-                                "Mend the network between this node and "
+                                "Fix the network between this node and "
                                         + said.view().address() + "."));
     }
 
@@ -135,7 +135,7 @@ record StalledFailover(FailoverReadiness known) {
         return Optional.of(
                 silent.stream().anyMatch(this::isGhost)
                         ? new Obstacle(
-                                "the Sentinels count ghosts",
+                                "the Sentinels count unreachable Sentinels as voters",
                                 why,
                                 "If those Sentinels are gone for good, send 'SENTINEL FAILOVER " + master + "' to "
                                         + leader
@@ -175,7 +175,7 @@ record StalledFailover(FailoverReadiness known) {
                 .map(one -> "Send 'CONFIG SET replica-priority 100' to " + one.address() + ".")
                 .orElse("Start the primary, or follow docs/troubleshooting.md#no-good-replica.");
         return Optional.of(new Obstacle(
-                "no replica is fit",
+                "no replica is eligible",
                 "the Sentinel at " + leader + " says that "
                         + said.watched().stream()
                                 .limit(MOST_NAMED)
@@ -194,7 +194,7 @@ record StalledFailover(FailoverReadiness known) {
                 "Look for '-failover-abort' in their logs. 'SENTINEL FAILOVER "
                         + known.followed().master() + "' tries at once."
                         + (said.watched().isEmpty()
-                                ? " With the right +sentinel|replicas, Outrider tells whether a replica is fit."
+                                ? " With the right +sentinel|replicas, Outrider tells whether a replica is eligible."
                                 : ""));
     }
 }

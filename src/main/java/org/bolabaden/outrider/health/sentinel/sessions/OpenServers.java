@@ -25,8 +25,8 @@ final class OpenServers implements Consumer<ConnectionTarget> {
         if (reported.size() < MOST && reported.add(target.address())) {
             events.emit(Event.info("login_not_needed")
                     .backend(target.address())
-                    .reason("it has no password, or not this user: it is asked without the login that is configured for"
-                            + " it"));
+                    .reason("it has no password, or not this user: Outrider"
+                            + " connects without the configured credentials"));
         }
     }
 }

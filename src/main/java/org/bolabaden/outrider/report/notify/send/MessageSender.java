@@ -76,7 +76,7 @@ public final class MessageSender {
         if (words.startsWith("AUTH ")) {
             return "; correct user and password_file";
         }
-        return words.contains("SSL") ? "; see that its certificate is valid, and of a CA in ca" : "";
+        return words.contains("SSL") ? "; check that its certificate is valid, and signed by a CA in 'ca'" : "";
     }
 
     /**

@@ -240,7 +240,7 @@ final class ReceiverWorker implements AutoCloseable {
                 Retries next = new Retries(retries.map(Retries::failures).orElse(0) + 1, failed, clock.instant());
                 retries = Optional.of(next);
                 if (next.isFault()) {
-                    fault.begins(failed.words() + "; it is tried again, and what there is to tell is kept", now);
+                    fault.begins(failed.words() + "; Outrider retries, and keeps the pending alerts", now);
                 }
             }
         }

@@ -90,9 +90,9 @@ class NewServerOptionsTest {
         assertThat(doubt("server a:80 10.0.0.1:80\n server b:80 10.0.0.2:80 backup"))
                 .isEqualTo("b:80 has 'backup' and a:80 has not");
         assertThat(doubt("server a:80 10.0.0.1:80 cookie left"))
-                .isEqualTo("'cookie left' of a:80 may be that one's own");
+                .isEqualTo("'cookie left' of a:80 may apply only to that server");
         assertThat(doubt("server a:80 10.0.0.1:80 ssl verify none sni str(x.example.org)"))
-                .isEqualTo("'sni str(x.example.org)' of a:80 may be that one's own");
+                .isEqualTo("'sni str(x.example.org)' of a:80 may apply only to that server");
         assertThat(doubt("server a:80 10.0.0.1:80 maxconn \"${MOST}\"")).contains("variable");
         assertThat(doubt(".if defined(X)\n server a:80 10.0.0.1:80\n .endif")).contains(".if");
     }

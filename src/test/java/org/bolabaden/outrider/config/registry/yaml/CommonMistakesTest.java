@@ -134,7 +134,7 @@ class CommonMistakesTest {
                 "backends: [node1:80]~aliases: [*.example.org]|begins with * has a meaning of its own",
                 "check: {path: @health}~backends: [node1:80]|begins with @ has a meaning of its own",
                 "check: {path: \"/a\\.b\"}~backends: [node1:80]|expected single quotes",
-                "backends:~  - host: node1~   port: 80|the line is indented otherwise",
+                "backends:~  - host: node1~   port: 80|the line is indented differently from the rest of its block",
                 "check: {path: \"/a}~backends: [node1:80]|in quotes that begins in line 4 has no quote at its end",
                 "check: {path: /a~backends: [node1:80]|what begins with { in line 4 is not closed",
                 "backends: [node1:80|what begins with [ in line 4 is not closed"

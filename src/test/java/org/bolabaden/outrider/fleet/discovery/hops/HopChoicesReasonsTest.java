@@ -54,10 +54,10 @@ class HopChoicesReasonsTest {
 
     @Test
     void aHopThatIsStillBeingProvenIsNotBroken() {
-        goesByHeadersWithoutAlarm("the way to node2 is not proven yet");
+        goesByHeadersWithoutAlarm("the hop to node2 is not proven yet");
 
         fleet.proven(2, true, true, true);
-        goesByHeadersWithoutAlarm("the way through HAProxy is not proven yet");
+        goesByHeadersWithoutAlarm("the hop through HAProxy is not proven yet");
     }
 
     @Test

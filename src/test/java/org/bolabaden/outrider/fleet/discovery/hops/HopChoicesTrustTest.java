@@ -51,7 +51,7 @@ class HopChoicesTrustTest {
     void oneRangeThatTheOwnerDoesNotBelieveRefusesTheRoute(String range) {
         fleet.has(1, believing(CDN, range));
 
-        assertThat(refusal().orElseThrow()).contains("believes that header from " + range + ", and node3 does not");
+        assertThat(refusal().orElseThrow()).contains("trusts that header from " + range + ", and node3 does not");
     }
 
     @Test
@@ -69,7 +69,7 @@ class HopChoicesTrustTest {
         fleet.reaches(2);
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(refusal().orElseThrow()).contains("by way of node2, which does not believe that header");
+        assertThat(refusal().orElseThrow()).contains("by way of node2, which does not trust that header");
     }
 
     @Test

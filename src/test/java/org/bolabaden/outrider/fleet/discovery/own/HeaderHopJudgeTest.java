@@ -95,8 +95,8 @@ class HeaderHopJudgeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "sso            | false | sso@docker would tell its login server a node's address",
-                "told           | false | told@docker would tell its login server",
+                "sso            | false | sso@docker would tell its auth server a node's address",
+                "told           | false | told@docker would tell its auth server",
                 "chained        | false | sso@docker",
                 "bans           | false | bans@docker is a plugin",
                 "novel          | false | novel@docker",
@@ -104,7 +104,7 @@ class HeaderHopJudgeTest {
                 "missing        | false | missing@docker",
                 "past           | false | past@docker reads X-Forwarded-For",
                 "depth          | true  | depth@docker reads X-Forwarded-For",
-                "office         | true  | does not let all nodes in",
+                "office         | true  | does not allow all nodes",
                 "nodes, private | true  | not one list"
             })
     void whatMayJudgeByAddressNeedsTheVisitorsOwnAndIsNamed(String middlewares, boolean certain, String cause) {

@@ -122,11 +122,11 @@ class OfferRulesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "PathPrefix(`/`)                            | websecure |               | names no host",
+                "PathPrefix(`/`)                            | websecure |               | is not limited to a host name",
                 "Host(`shop`)                               | websecure |               | no full host name",
                 "Host(`dozzle.node1.example.org`)           | websecure |               | this node's name",
                 "Host(`own.example.org`)                    | websecure |               | discovery.names",
-                "Host(`a.example.org`)                      | intern    |               | visitors of other nodes do not arrive",
+                "Host(`a.example.org`)                      | intern    |               | clients of other nodes do not arrive",
                 "Host(`a.example.org`                       | websecure |               | cannot be read"
             })
     void whatOthersCannotServeStaysAtHomeWithTheReason(String rule, String entryPoint, String passes, String reason) {

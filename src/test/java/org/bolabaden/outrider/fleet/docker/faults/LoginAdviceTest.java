@@ -77,7 +77,7 @@ class LoginAdviceTest {
 
         assertThat(notes(site("shop", service), site("pay", service, STAFF, "routers.pay.middlewares=staff")))
                 .extracting(Cause::title)
-                .containsExactly("visitors of shop.example.org reach pay without its login");
+                .containsExactly("clients of shop.example.org reach pay without its login");
     }
 
     @Test

@@ -369,7 +369,7 @@ class FailoverRulesTest {
     @Test
     void whyNothingChangesIsSaid() {
         assertThat(FailoverFixture.fresh().names(1, OLD, 1).follower().ruling())
-                .isEqualTo(new FailoverDecision.Keep("no majority of the sentinels is heard: 1 of 3"));
+                .isEqualTo(new FailoverDecision.Keep("no majority of the sentinels is reachable: 1 of 3"));
         assertThat(FailoverFixture.fresh()
                         .names(1, OLD, 1)
                         .names(2, NEW, 1)
@@ -378,13 +378,12 @@ class FailoverRulesTest {
                 .isEqualTo(new FailoverDecision.Keep("no majority of the sentinels names the same primary"));
         assertThat(FailoverFixture.fresh().all(OLD, 1).follower().ruling())
                 .isEqualTo(new FailoverDecision.Keep(
-                        "3 of 3 sentinels name node1:6379 at epoch 1, which does not say master"));
+                        "3 of 3 sentinels name node1:6379 at epoch 1, which does not have the role master"));
         assertThat(FailoverFixture.calm().names(3, NEW, 2).follower().ruling())
                 .isEqualTo(new FailoverDecision.Keep(
                         "a sentinel names a primary at epoch 2, later than the majority's 1"));
         assertThat(offeredAt(7).all(OLD, 6).follower().ruling())
-                .isEqualTo(
-                        new FailoverDecision.Keep("3 of 3 sentinels name node1:6379 at epoch 6, but no failover chose"
-                                + " it, and it does not say master"));
+                .isEqualTo(new FailoverDecision.Keep("3 of 3 sentinels name node1:6379 at epoch 6, but no failover"
+                        + " chose it, and it does not have the role master"));
     }
 }

@@ -187,7 +187,7 @@ class FailoverRisksTest {
                 List.of());
 
         assertOneRisk(
-                "takes the healthy primary for down", "'SENTINEL SET cache auth-pass PASSWORD' to 10.8.0.2:26379");
+                "reports the healthy primary as down", "'SENTINEL SET cache auth-pass PASSWORD' to 10.8.0.2:26379");
     }
 
     @Test

@@ -22,7 +22,7 @@ public final class AcmeFailures {
     private static final String NO_ACCOUNT = "accountDoesNotExist";
     private static final Set<String> UNANSWERED =
             Set.of("connection", "dns", "tls", "unauthorized", "incorrectResponse");
-    private static final String CHECK_REACHABILITY = "check certificates.directory, and this node's way to it";
+    private static final String CHECK_REACHABILITY = "check certificates.directory, and that this node can reach it";
 
     private AcmeFailures() {}
 

@@ -158,7 +158,7 @@ public final class AcmeOrder {
             }
             return issued;
         } catch (UnusableCertificateException unusable) {
-            throw OrderException.lost("the CA issued what cannot be served: " + unusable.getMessage());
+            throw OrderException.lost("the CA issued an unusable certificate: " + unusable.getMessage());
         }
     }
 

@@ -67,8 +67,8 @@ public final class AccessAdvice {
         if (!api.hosts().isEmpty()) {
             warn(
                     "api.token_file",
-                    "is not set, and api.hosts has names for a reverse proxy, so that a token is all that could tell an operator"
-                            + " who comes by it from a visitor; expected a file with a token");
+                    "is not set, and api.hosts has names for a reverse proxy, so only a token can tell"
+                            + " an operator from any other client of that proxy; expected a file with a token");
         } else if (isReachedByOthers()) {
             warn(
                     "api.token_file",
@@ -89,14 +89,14 @@ public final class AccessAdvice {
         if (settings.api().readTokenFile().isPresent()) {
             warn(
                     "peers.token_file",
-                    "is not set, so that what peers are told (/api/v1/local) is read without the token of api.read_token_file;"
-                            + " expected a file with a token that is the same on all nodes");
+                    "is not set, so the report for peers (/api/v1/local) can be read without the token of"
+                            + " api.read_token_file; expected a file with a token that is the same on all nodes");
         } else if (!alone && isReachedByOthers()) {
             warn(
                     "peers.token_file",
                     "is not set, so that any program that answers at another node's address can drain backends here"
                             + (settings.discovery().isPresent()
-                                    ? ". With discovery it can also claim host names and get their visitors, or have routes refused"
+                                    ? ". With discovery it can also claim host names and get their clients, or have routes refused"
                                     : "")
                             + "; expected a file with a token that is the same on all nodes");
         }
@@ -108,8 +108,8 @@ public final class AccessAdvice {
                         .anyMatch(template -> template.kind().equals("builtin:haproxy-http"))) {
             warn(
                     "haproxy.trusted_proxies",
-                    "is not set, so that any visitor can give applications a false address in X-Forwarded-For or X-Real-Ip,"
-                            + " and pass their address lists; expected the addresses of the proxies in front of HAProxy, or []");
+                    "is not set, so that any client can give applications a false address in X-Forwarded-For or X-Real-Ip,"
+                            + " and bypass their IP allowlists; expected the addresses of the proxies in front of HAProxy, or []");
         }
     }
 

@@ -64,7 +64,7 @@ public final class ConfigurationWarnings {
                     .forEach(
                             host -> advice.warn(
                                     "http." + host,
-                                    "has no backends, and this node serves no visitor there; expected 'discovery: {}' in watcher.yaml"));
+                                    "has no backends, and this node serves no client there; expected 'discovery: {}' in watcher.yaml"));
         }
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
@@ -87,8 +87,8 @@ public final class ConfigurationWarnings {
                 && traefik.metrics().isEmpty()) {
             warn(
                     "traefik.api",
-                    "is not set, so that the routers which Traefik has from labels are not seen, and a login there may be gone"
-                            + " round, as may client certificates that an entry point demands; expected the address of its API, such as http://127.0.0.1:8080");
+                    "is not set, so routers from labels are not seen, and Outrider may bypass their authentication"
+                            + " or an entry point's mTLS; expected the address of its API, such as http://127.0.0.1:8080");
         }
         if (inputs.contains("builtin:haproxy-http")) {
             services.stream()
@@ -110,7 +110,7 @@ public final class ConfigurationWarnings {
                 .sorted()
                 .forEach(name -> warn(
                         "notify." + receiver.name() + ".services",
-                        "no service is called " + name + ", so that nothing of it is told; expected some of "
+                        "no service is called " + name + ", so it causes no alerts; expected some of "
                                 + registry.services().keySet()));
     }
 
@@ -128,7 +128,7 @@ public final class ConfigurationWarnings {
                     "peers.redis.service",
                     redis.service().map(name -> "is " + name).orElse("is not set")
                             + ", and the services that have a primary are " + primaries
-                            + ", so that the peers are not heard; expected one of these, or peers.redis.address");
+                            + ", so the peers cannot exchange reports; expected one of these, or peers.redis.address");
         }
     }
 
@@ -136,7 +136,7 @@ public final class ConfigurationWarnings {
         switch (dns.provider()) {
             case DnsSettings.Cloudflare cloudflare -> {
                 if (!dns.proxied() && dns.ttl().toSeconds() < CLOUDFLARE_LEAST_TTL) {
-                    warn("dns.ttl", "is less than Cloudflare takes but for enterprises; expected 1m or more");
+                    warn("dns.ttl", "is below Cloudflare's minimum outside Enterprise plans; expected 1m or more");
                 }
                 if ("http".equals(cloudflare.api().getScheme())) {
                     warn("dns.api_url", "is not https, so that the token goes in the clear; expected https://");
@@ -161,13 +161,13 @@ public final class ConfigurationWarnings {
         if (nodes > 2 && withdrawal.deadPeersAfter().isEmpty()) {
             warn(
                     "dns.withdraw_dead_peers",
-                    "is not set, so that visitors are still sent to a dead node; expected"
+                    "is not set, so that clients are still sent to a dead node; expected"
                             + " 'withdraw_dead_peers: {after: 1m}' below 'dns:' in watcher.yaml");
         }
         if (nodes > 1 && withdrawal.edge().isEmpty()) {
             warn(
                     "dns.withdraw_on.unhealthy_edge",
-                    "is not set, so that visitors are still sent to this node while its proxy is dead; expected"
+                    "is not set, so that clients are still sent to this node while its proxy is dead; expected"
                             + " 'withdraw_on: {unhealthy_edge: {after: 30s}}' below 'dns:' in watcher.yaml");
         }
     }
@@ -180,8 +180,8 @@ public final class ConfigurationWarnings {
         if (demandsRole(service)) {
             warn(
                     path + ".check.role",
-                    "takes all backends of another role for down, and which of them is the primary is found out without"
-                            + " it; expected a check without role");
+                    "marks all backends of another role down, and is not needed"
+                            + " to find the primary; expected a check without role");
         }
         service.backends().stream()
                 .filter(backend -> backend.weight().value() == 0)
@@ -197,7 +197,7 @@ public final class ConfigurationWarnings {
         } else if (sentinels % 2 == 0) {
             warn(
                     path,
-                    "has " + sentinels + ", of which no more may fail than of " + (sentinels - 1)
+                    "has " + sentinels + ", which tolerate no more failures than " + (sentinels - 1)
                             + "; expected an odd number");
         }
     }

@@ -44,7 +44,7 @@ final class SiteAdvice {
             if (!service.wire().verified()) {
                 of.accept(
                         ".tls.verify",
-                        "is false, so that any machine between the nodes can read along; expected tls.ca with the backend's certificate, unless the network is private");
+                        "is false, so that any machine between the nodes can intercept the traffic; expected tls.ca with the backend's certificate, unless the network is private");
             }
             if (service.hosts().isEmpty() && byName.contains(service.port().orElse(0))) {
                 of.accept(
@@ -73,7 +73,7 @@ final class SiteAdvice {
         if (service.site().maxSessions().isPresent()) {
             say.accept(
                     ".max_sessions",
-                    "is HAProxy's, and Traefik serves without; expected an inFlightReq among its middlewares");
+                    "is HAProxy's, and Traefik ignores it; expected an inFlightReq among its middlewares");
         }
         if (!service.site().errorPages().isEmpty()) {
             say.accept(
@@ -89,7 +89,7 @@ final class SiteAdvice {
                 && entrance.options().or(entrance::resolver).isPresent()) {
             say.accept(
                     ".https",
-                    "does not hold" + (entrance.options().isPresent() ? ", so that no visitor is served" : "")
+                    "does not hold" + (entrance.options().isPresent() ? ", so that no client is served" : "")
                             + "; expected traefik.https_entrypoint in watcher.yaml");
         }
     }

@@ -30,7 +30,7 @@ final class TlsCheckSchema implements CheckKind {
     public void verify(Values own, Mistakes mistakes) {
         own.located(CheckTlsSchema.TLS)
                 .filter(tls -> !tls.value().wanted())
-                .ifPresent(off -> mistakes.add(off, "a check of type tls cannot go without, expected true or how"));
+                .ifPresent(off -> mistakes.add(off, "a check of type tls needs TLS, expected true or TLS settings"));
     }
 
     @Override

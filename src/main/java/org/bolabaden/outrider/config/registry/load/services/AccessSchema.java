@@ -45,14 +45,14 @@ public final class AccessSchema {
     private static final ScalarSchema<URI> ASKED = PathUrls.of("the server that decides")
             .onlyIf(url -> Endpoint.of(url).port() > 0)
             .map(url -> URI.create(url.toASCIIString()));
-    private static final Key<URI> URL = Key.required("url", ASKED, "The URL at which the login server is asked.");
+    private static final Key<URI> URL = Key.required("url", ASKED, "The URL of the auth server.");
     private static final Key<List<String>> HEADERS = Key.optional(
             "headers",
             new ListSchema<>(
                     Scalars.matching("the name of a header", "1 to 64 letters, digits and hyphens", HeadersSchema.NAME),
                     0,
                     "a list such as [Remote-User]"),
-            "The headers of the login server's answer that the backend gets, such as Remote-User.");
+            "The headers of the auth server's response that the backend gets, such as Remote-User.");
     static final Key<Site.ForwardAuth> FORWARD_AUTH = Key.optional(
             "forward_auth",
             new LimitedSchema<>(
@@ -63,7 +63,7 @@ public final class AccessSchema {
                                     List.of(URL, HEADERS),
                                     fields -> new Site.ForwardAuth(fields.value(URL), fields.list(HEADERS)))),
                     (limits, auth) -> limits.ofHost(Endpoint.of(auth.url()).host())),
-            "A login server that is asked about each request. An answer of 2xx lets the request in.");
+            "An auth server that checks each request. A 2xx response lets the request in.");
 
     private static final Pattern RATE = Pattern.compile("([1-9][0-9]{0,6}) */ *([1-9][0-9]{0,4})?([smh])");
     static final Key<Site.Rate> RATE_LIMIT = Key.optional(

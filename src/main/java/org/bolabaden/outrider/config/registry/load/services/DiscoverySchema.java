@@ -19,7 +19,7 @@ public final class DiscoverySchema {
     private static final Key<URI> TRAEFIK = Key.optional(
             "traefik",
             BackendSchema.urlOf("Traefik's API"),
-            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080, else through the entry point for visitors.");
+            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080, else through the entry point for clients.");
     private static final Key<URI> EDGE = Key.optional(
             "edge",
             BackendSchema.urlOf("this node's Traefik"),
@@ -41,8 +41,8 @@ public final class DiscoverySchema {
     private static final Key<Endpoint> HOP_BIND = Key.optional(
             "hop_bind",
             Scalars.ENDPOINT,
-            "Where HAProxy listens for this node's Traefik, to pass requests on with the visitor's address. A Traefik in a"
-                    + " bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
+            "Where HAProxy listens for this node's Traefik, to pass requests on with the client's address."
+                    + " A Traefik in a bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
 
     /** The schema of {@code discovery:} in watcher.yaml. */
     public static final Schema<DiscoverySettings> OF_NODE = MappingSchema.of(
@@ -73,8 +73,8 @@ public final class DiscoverySchema {
                     Scalars.matching("a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
                     0,
                     "a list such as [bans@file]"),
-            "Middlewares that let in the same visitors whatever address they see. Routes with them are shared on the hop by"
-                    + " headers too. A name without @ stands for every provider's.");
+            "Middlewares that let in the same clients whatever address they see. Routes with them"
+                    + " are shared on the hop by headers too. A name without @ stands for every provider's.");
 
     /** What services.yaml says under {@code discovery:}. */
     record Written(List<String> names, List<String> harmless) {

@@ -72,7 +72,7 @@ final class PrimarySchema {
             fields.error("both sentinel and primary, expected one of them");
         }
         if (!fields.has(SENTINEL) && !fields.has(PRIMARY)) {
-            fields.error(READ_POOL, "replicas of what, expected sentinel or primary beside it");
+            fields.error(READ_POOL, "the service has no primary, expected sentinel or primary beside it");
         }
     }
 

@@ -65,7 +65,7 @@ public final class RegistrySchema {
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
             "http",
             new TableSchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
-            "Services that visitors reach by host name.");
+            "Services that clients reach by host name.");
     private static final Key<List<TableSchema.Row<String, Values>>> TCP = Key.optional(
             "tcp",
             new TableSchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),

@@ -81,9 +81,7 @@ public final class SiteSchema {
             HEADERS,
             "Headers to set in each request to the backend. The value \"\" removes a header.");
     private static final Key<Map<String, String>> RESPONSE_HEADERS = Key.optional(
-            "response_headers",
-            HEADERS,
-            "Headers to set in each answer to a visitor. The value \"\" removes a header.");
+            "response_headers", HEADERS, "Headers to set in each answer to a client. The value \"\" removes a header.");
     private static final Key<Boolean> COMPRESS = Scalars.flag("compress", false, "Compress answers that are text.");
     static final Key<Map<String, String>> REDIRECTS = Key.optional(
             "redirects",
@@ -94,14 +92,14 @@ public final class SiteSchema {
                             SiteSchema::redirected,
                             schema -> schema.put("minLength", 1)),
                     Scalars.matching(
-                            "where visitors are sent",
+                            "where clients are sent",
                             "a URL or a path, without a query",
                             "https?://[A-Za-z0-9._-]{1,253}(:[0-9]{1,5})?(/[A-Za-z0-9._~@:=+%/-]{0,1023})?|/(?!/)[A-Za-z0-9._~@:=+%/-]{0,1023}"),
                     "a mapping such as {/old: /new}")),
             "Permanent redirects, each from a host or a path to a URL or a path.");
 
     private static final Key<Boolean> STICKY =
-            Scalars.flag("sticky", false, "A cookie keeps a visitor with one backend.");
+            Scalars.flag("sticky", false, "A cookie keeps a client with one backend.");
     private static final Key<Duration> TIMEOUT = Key.optional(
             "timeout",
             Scalars.duration("1s", "24d"),
@@ -137,7 +135,7 @@ public final class SiteSchema {
                     "a mapping with resolver, options or required",
                     List.of(RESOLVER, OPTIONS, REQUIRED),
                     fields -> fields),
-            "TLS towards visitors.");
+            "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
             LimitedSchema.file(FilePaths.PLAIN_FORM),
@@ -240,7 +238,7 @@ public final class SiteSchema {
         if (site.isGuarded()) {
             refuse.accept(
                     ServiceSchema.CACHE,
-                    "would let caches show everybody what only some may see, expected it at a service of its own for the public paths");
+                    "would let caches serve protected pages to any client, expected it at a service of its own for the public paths");
         }
         if (site.entrance().options().isPresent()
                 && (site.entrance().plain() || service.hosts().stream().anyMatch(HostPattern::isWild))) {

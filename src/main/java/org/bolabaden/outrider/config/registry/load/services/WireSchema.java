@@ -56,7 +56,7 @@ final class WireSchema {
             "tls",
             MappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
                 if (!fields.value(VERIFY)) {
-                    fields.error(CA, "is not looked at with 'verify: false', expected one of the two");
+                    fields.error(CA, "is ignored with 'verify: false', expected one of the two");
                 }
                 return fields;
             }),

@@ -60,7 +60,8 @@ final class ApiSchema {
             "key_file",
             "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
     private static final Key<Path> CLIENT_CA = FilePaths.key(
-            "client_ca_file", "PEM file with the CAs whose certificates callers must show. Default: none is needed.");
+            "client_ca_file",
+            "PEM file with the CAs that sign client certificates, for mTLS. Default: none is needed.");
     private static final Key<ApiTls> TLS = Key.optional(
             "tls",
             MappingSchema.of(

@@ -70,7 +70,7 @@ final class DnsSchema {
             Duration.ofMinutes(1),
             "How long resolvers may keep an answer.");
     private static final Key<Boolean> PROXIED =
-            Scalars.flag("proxied", false, "Have visitors come through Cloudflare's proxy.");
+            Scalars.flag("proxied", false, "Have clients come through Cloudflare's proxy.");
     private static final Key<AddressSource> ADDRESS =
             Key.required("address", DnsAddressSchema.FORM, "This node's public address, or where to find it.");
     private static final Key<Boolean> ADOPT = Scalars.flag(

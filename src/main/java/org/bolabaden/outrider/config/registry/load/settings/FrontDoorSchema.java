@@ -15,15 +15,15 @@ final class FrontDoorSchema {
     private static final Key<Boolean> CERTIFICATES = Key.optional(
                     "certificates",
                     Scalars.onOrOff(true, false),
-                    "Judge the certificates as a browser does. Switch it off where a CDN or a tunnel hides them from visitors.")
+                    "Judge the certificates as a browser does. Switch it off where a CDN or a tunnel hides them from clients.")
             .byDefault(true, "on");
     private static final Key<Boolean> DNS = Key.optional(
                     "dns",
                     Scalars.onOrOff(true, false),
-                    "Look each new name up, on a node with `certificates:`. Switch it off if the node's resolver lacks names that visitors find.")
+                    "Look each new name up, on a node with `certificates:`. Switch it off if the node's resolver lacks names that clients find.")
             .byDefault(true, "on");
     private static final Key<Path> CA_FILE = FilePaths.key(
-            "ca_file", "PEM file with CAs that visitors trust besides the system's and `discovery.ca_file`.");
+            "ca_file", "PEM file with CAs that clients trust besides the system's and `discovery.ca_file`.");
 
     static final Key<Optional<FrontDoorRules>> KEY = Key.optional(
                     "front_door",

@@ -39,7 +39,7 @@ public final class HaproxySchema {
             .map(HaproxyAddress::bind);
 
     private static final Key<String> SOCKET =
-            Key.optional("socket", SOCKET_FORM, "HAProxy's runtime socket. Without it Outrider steers no HAProxy.");
+            Key.optional("socket", SOCKET_FORM, "HAProxy's runtime socket. Without it Outrider manages no HAProxy.");
     private static final Key<String> FOLLOW = Key.optional(
             "follow",
             SOCKET_FORM,

@@ -69,11 +69,11 @@ final class HealthChecksSchema {
             "max_concurrent",
             Scalars.wholeNumber("a number of checks", 1, 65_536),
             STANDARD.maxConcurrent(),
-            "Checks at the same time. More have to wait, and do not fail by that. A low limit of open files lowers it.");
+            "The maximum of concurrent health checks. Further ones wait, and do not fail. A low limit of open files lowers it.");
     private static final Key<Boolean> PASSIVE = Key.optional(
                     "passive",
                     Scalars.onOrOff(true, false),
-                    "Check a backend at once when HAProxy's counters show errors, and spare a backend that fails visitors' requests while another copy does not.")
+                    "Passive health checks and outlier detection: check a backend at once when HAProxy counts errors, and eject a backend that fails requests while another copy does not.")
             .byDefault(STANDARD.passive(), "on");
 
     static final Schema<HealthChecks> FORM = MappingSchema.of(

@@ -68,7 +68,7 @@ final class HealthRulesSchema {
     private static final Key<List<Endpoint>> WITNESSES = Key.optional(
             "witnesses",
             new ListSchema<>(Scalars.ENDPOINT, 0, "a list of at most " + MOST_WITNESSES + " addresses"),
-            "More hosts to ask whether this node is cut off, as host:port. A refusal is an answer too.");
+            "More hosts to probe for a network partition, as host:port. A refused connection counts as reachable.");
     private static final Key<Optional<IsolationGuard>> ISOLATION = Key.optional(
                     "isolation",
                     new EitherSchema<>(
@@ -78,7 +78,7 @@ final class HealthRulesSchema {
                                     "a mapping such as {witnesses: [\"10.8.0.1:22\"]}",
                                     List.of(WITNESSES),
                                     HealthRulesSchema::isolation)),
-                    "Leave verdicts as they are while no other host answers: this node may be cut off.")
+                    "Keep the backends' states while no other host responds, since that may be a network partition.")
             .byDefault(HealthRules.DEFAULT.isolation(), "on");
 
     static final List<Key<?>> KEYS = List.of(SLOW_INTERVAL, SLOW_AFTER, FLAP, ISOLATION);

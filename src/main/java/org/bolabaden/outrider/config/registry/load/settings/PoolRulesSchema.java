@@ -31,7 +31,7 @@ final class PoolRulesSchema {
                             MappingSchema.of(
                                     "a mapping such as {floor: 25%}",
                                     List.of(FLOOR), fields -> Optional.of(new LatencyWeights(fields.value(FLOOR))))),
-                    "Give less traffic to a backend that answers visitors more slowly than the others.")
+                    "Give less traffic to a backend with a higher latency than the others.")
             .byDefault(Optional.of(LatencyWeights.DEFAULT), "on");
     private static final Key<Boolean> LOCAL_FIRST = Key.optional(
                     "local_first",

@@ -38,7 +38,7 @@ public final class RepositoryAddress {
             }
         }
         if (repo.contains(VARIABLE)) {
-            return Optional.of("has a variable, which nothing fills in here, expected the address itself");
+            return Optional.of("has a variable, which Outrider does not expand, expected the address itself");
         }
         if (url.matches()) {
             return Optional.empty();
@@ -50,7 +50,7 @@ public final class RepositoryAddress {
 
     private static Optional<String> ofUrl(String scheme, Optional<String> user, boolean hasPassword) {
         if (!SCHEMES.contains(scheme)) {
-            return Optional.of("has a scheme that is not pulled from, " + EXPECTED);
+            return Optional.of("has an unsupported scheme, " + EXPECTED);
         }
         boolean secret = hasPassword
                 || user.filter(name -> name.contains(":")

@@ -38,7 +38,9 @@ public final class WatcherSchema {
             new ListSchema<>(TemplateSchema.FORM, 0, "a list of templates"),
             "The files to write for the proxies.");
     private static final Key<HealthChecks> HEALTH_CHECKS = Key.optional(
-            "health_checks", HealthChecksSchema.FORM, "When a backend is up or down, and the defaults of all checks.");
+            "health_checks",
+            HealthChecksSchema.FORM,
+            "Health check settings: when a backend is up or down, and the defaults of all checks.");
     private static final Key<Haproxy> HAPROXY =
             Key.optional("haproxy", HaproxySchema.FORM, "The HAProxy on this node.");
     private static final Key<Traefik> TRAEFIK =
@@ -54,10 +56,8 @@ public final class WatcherSchema {
             Key.optional("events", EventsSchema.FORM, "A file for events, besides standard output.");
     private static final Key<Otlp> OTLP =
             Key.optional("otlp", OtlpSchema.FORM, "Send metrics, traces and logs to a collector over OTLP.");
-    private static final Key<List<Receiver>> NOTIFY = Key.optional(
-            "notify",
-            NotifySchema.FORM,
-            "The receivers that get a message when something goes wrong, and when it is over.");
+    private static final Key<List<Receiver>> NOTIFY =
+            Key.optional("notify", NotifySchema.FORM, "The receivers of alerts and recoveries.");
     private static final Key<DnsSettings> DNS =
             Key.optional("dns", DnsSchema.FORM, "This node's own public DNS records.");
     private static final Key<DiscoverySettings> DISCOVERY = Key.optional(

@@ -29,7 +29,7 @@ class AccessAdviceTest {
         assertThat(AccessAdvice.of(files.read().settings(), files.registry(), none))
                 .singleElement()
                 .asString()
-                .contains("peers.token_file", "can drain", "host names", "visitors");
+                .contains("peers.token_file", "can drain", "host names", "clients");
     }
 
     @ParameterizedTest

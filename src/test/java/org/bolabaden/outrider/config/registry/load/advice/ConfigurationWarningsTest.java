@@ -45,8 +45,8 @@ class ConfigurationWarningsTest {
         assertThat(advice(sentinels("n1:1", "n2:1")))
                 .containsExactly("tcp.redis.sentinel.sentinels: has 2, of which none may fail; expected at least 3");
         assertThat(advice(sentinels("n1:1", "n2:1", "n3:1", "n4:1")))
-                .containsExactly("tcp.redis.sentinel.sentinels: has 4, of which no more may fail than of 3; expected"
-                        + " an odd number");
+                .containsExactly("tcp.redis.sentinel.sentinels: has 4, which tolerate"
+                        + " no more failures than 3; expected an odd number");
     }
 
     @Test
@@ -64,7 +64,7 @@ class ConfigurationWarningsTest {
             assertThat(advice("primary: n1, check: " + check + ", " + BACKENDS))
                     .singleElement()
                     .asString()
-                    .startsWith("tcp.redis.check.role: takes all backends of another role for down");
+                    .startsWith("tcp.redis.check.role: marks all backends of another role down");
         }
     }
 
@@ -85,8 +85,8 @@ class ConfigurationWarningsTest {
         assertThat(advice(
                         "notify: [{slack: {url_file: s}, services: [redis, rdis]}]",
                         "check: {type: redis}, " + BACKENDS))
-                .containsExactly("notify.slack.services: no service is called rdis, so that nothing of it is told;"
-                        + " expected some of [redis]");
+                .containsExactly("notify.slack.services: no service is called rdis,"
+                        + " so it causes no alerts; expected some of [redis]");
     }
 
     @Test
@@ -97,9 +97,8 @@ class ConfigurationWarningsTest {
         assertThat(advice("{" + master + "peers: {via: redis, redis: {service: redis}}}", service))
                 .isEmpty();
         assertThat(advice("{" + master + "peers: {via: redis, redis: {service: cache}}}", service))
-                .containsExactly(
-                        "peers.redis.service: is cache, and the services that have a primary are [redis], so that"
-                                + " the peers are not heard; expected one of these, or peers.redis.address");
+                .containsExactly("peers.redis.service: is cache, and the services that have a primary are [redis], so"
+                        + " the peers cannot exchange reports; expected one of these, or peers.redis.address");
         assertThat(advice("{" + master + "peers: {via: redis}}", BACKENDS))
                 .singleElement()
                 .asString()

@@ -117,7 +117,8 @@ class DnsLoadTest {
     @Test
     void settingsThatTheProviderWouldRefuseGetAWarning() throws Exception {
         assertThat(advice("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5, ttl: 30s}"))
-                .containsExactly("dns.ttl: is less than Cloudflare takes but for enterprises; expected 1m or more");
+                .containsExactly(
+                        "dns.ttl: is below Cloudflare's minimum outside Enterprise plans; expected 1m or more");
         assertThat(advice("node: " + "n".repeat(60) + "." + "n".repeat(20)
                         + "\ndns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5}"))
                 .containsExactly(
