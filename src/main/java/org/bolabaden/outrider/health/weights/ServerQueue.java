@@ -10,7 +10,6 @@ final class ServerQueue {
     // Requests that wait without making the responses slow, such as long polls. At first, all are taken for such.
     private double standing = Double.MAX_VALUE;
     private double waiting;
-    private double peak;
 
     void add(PoolMember news, double time, double elapsed) {
         double now = (double) news.waiting();
@@ -20,7 +19,6 @@ final class ServerQueue {
         standing = Math.clamp(
                 standing + (now - rate.mean() * time - standing) * Math.min(1, elapsed / STANDING_MEMORY), 0, now);
         waiting = now - standing;
-        peak = Math.max(waiting, peak * Math.exp(-elapsed / RATE_MEMORY));
     }
 
     /** Returns how many more requests wait than expected. */
@@ -31,10 +29,5 @@ final class ServerQueue {
     /** Returns the responses a second. */
     double rate() {
         return rate.mean();
-    }
-
-    /** Returns true while a backlog is being worked off. Its late responses say nothing new: one long request may have held them all up. */
-    boolean isDraining() {
-        return waiting < 0.85 * peak - 1;
     }
 }

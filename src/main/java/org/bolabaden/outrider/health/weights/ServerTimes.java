@@ -103,15 +103,14 @@ final class ServerTimes {
      * Weighs the last reading against its peers, by two cumulative sums (CUSUM). One counts the seconds that visitors have lost, and the
      * other the readings in which they lost any, since a few long requests can make up many seconds.
      *
-     * @param draining true if a slow reading is no evidence now
      * @return true if chance does not explain how slow the server is
      */
-    boolean provesSlowerThan(PoolSums peers, double caution, boolean draining) {
+    boolean provesSlowerThan(PoolSums peers, double caution) {
         double needed = caution
                 * Math.max(LEAST_EXCESS, CERTAINTY * peers.scatter() * (1 + peers.scatter()) * peers.yardstick());
         double readings = caution * (SLOW_READINGS + Math.min(10, 3 * peers.scatter()));
         double lost = lastSeconds - lastCount * peers.yardstick();
-        if (lastCount > 0 && !(draining && lost > 0)) {
+        if (lastCount > 0) {
             excess = Math.clamp(excess + Math.min(lost, 0.6 * needed), 0, 1.2 * needed);
             // Within the rounding, a reading only repeats the mean, which one long request may have raised.
             boolean assumed = lost > 0 && lastRounded <= lastCount * peers.yardstick();

@@ -6,6 +6,9 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 /** One server's results and its share, as the {@link WeightController} describes them. All times are seconds. */
 final class SteeredServer {
     private static final double NEEDED_AFTER = 4;
+    // So many waiting requests beyond twice the usual number are a backlog, which leaves a server this share.
+    private static final double BACKLOG = 3;
+    private static final int BACKLOG_PERCENT = 25;
     private static final double WITH_A_BACKLOG = 0.4;
     // Slowness that is over within this time and this many requests was a passing queue.
     private static final double PASSING = 12;
@@ -65,12 +68,14 @@ final class SteeredServer {
      * @param trickle the share that still brings enough requests to learn from
      * @param caution by how many times more evidence than usual a server counts as slow
      * @param fullRate the requests a second at a server with its whole share
+     * @param shedding whether any server sheds load
      */
     record Step(
             WeightController.Rules rules,
             double trickle,
             double fullRate,
             double caution,
+            boolean shedding,
             double elapsed,
             double delay) {}
 
@@ -83,11 +88,13 @@ final class SteeredServer {
         slow = step.rules().slowFloor().isPresent()
                 && times.isKnown()
                 && peers.hasTime()
-                && (times.provesSlowerThan(peers, caution(peers, step), queue.isDraining()) || slow);
+                && (times.provesSlowerThan(peers, caution(peers, step)) || slow);
         failing =
                 step.rules().errors() && peers.requests() >= 1 && (errors.provesWorseThan(peers.failing()) || failing);
         if (loop.isWhole() && !(peers.hasWholeShare() && (slow || failing || suspicion.isPresent()))) {
+            Optional<WeightShare> relieved = forBacklog(peers, step);
             restore();
+            lowered = relieved;
             return false;
         }
         double failures =
@@ -106,6 +113,18 @@ final class SteeredServer {
             toldFor = 0;
         }
         return false;
+    }
+
+    /** A server that carries another's load has less room for a pause. So it sheds a backlog without evidence, until that is gone. */
+    private Optional<WeightShare> forBacklog(PoolSums peers, Step step) {
+        double backlog = queue.beyond(2 * step.fullRate() * peers.unloaded()) - 2 * Math.max(0, peers.queue());
+        boolean comparable = step.shedding() && times.isKnown() && peers.hasTime();
+        return step.rules()
+                .slowFloor()
+                .filter(_ -> comparable && backlog > (lowered.isPresent() ? BACKLOG / 2 : BACKLOG))
+                .map(floor -> new WeightShare(
+                        new Percent(Math.clamp(floor.points(), BACKLOG_PERCENT, 99)),
+                        "more requests wait there than at the others"));
     }
 
     /** A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make queues come and go. */
@@ -128,7 +147,7 @@ final class SteeredServer {
     }
 
     /**
-     * Returns the change of the share that evens out its queue and its peers' within three steps. Its own queue counts only up to what
+     * Returns the change of the share that evens out its queue and its peers' within two steps. Its own queue counts only up to what
      * arrives in 0.4 s, so that a hopeless server does not drown the others.
      */
     private double relief(ServerCost cost, Step step) {
@@ -136,9 +155,9 @@ final class SteeredServer {
         double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
         double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
         // The number of open requests varies by its square root even without a queue. That must not stir a trickle.
-        double chance = 1.5 * Math.sqrt(step.fullRate() * peers.unloaded()) * Math.max(0, 1 - 4 * loop.level());
+        double chance = 0.7 * Math.sqrt(step.fullRate() * peers.unloaded()) * Math.max(0, 1 - 4 * loop.level());
         return (peers.queue() - Math.clamp(peers.queue(), 0, chance) - own)
-                / Math.max(7, step.fullRate() * (2.5 * step.delay() + peers.unloaded() / 2));
+                / Math.max(6, step.fullRate() * (2 * step.delay() + peers.unloaded() / 2));
     }
 
     private String why(ServerCost cost, Optional<String> suspicion) {

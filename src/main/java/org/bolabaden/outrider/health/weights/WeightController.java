@@ -33,7 +33,8 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * <p>The cube leaves a third at twice the baseline, and a twentieth at four times. The second term applies only to a slow server, and keeps
  * it below its capacity. The limit rises when the peers take on too much, so a server that the pool needs keeps its load, and so do servers
  * that are all slow. Latency shows a queue only after it has passed, and a share that followed it alone would oscillate. So
- * {@link ShareLoop} corrects the share by the requests that wait now, as {@code leastconn} would.
+ * {@link ShareLoop} corrects the share by the requests that wait now, as {@code leastconn} would. While any server sheds load, a whole
+ * server is relieved of a backlog too.
  *
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link NormalLatency}. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link Canaries}.
@@ -182,8 +183,9 @@ public final class WeightController {
 
         // Servers that carry another's load have passing queues.
         boolean tight = servers.values().stream().anyMatch(SteeredServer::isNeeded);
+        boolean shedding = all.whole() < serving.size();
         SteeredServer.Step step = new SteeredServer.Step(
-                rules, trickle, rate() / all.shares(), tight ? MOST_CAUTION : caution, elapsed, delay);
+                rules, trickle, rate() / all.shares(), tight ? MOST_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             PoolMember member = serving.get(at);
             if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {

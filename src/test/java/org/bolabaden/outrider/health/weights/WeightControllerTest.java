@@ -63,8 +63,8 @@ class WeightControllerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 5, 100, 0.065, 11.5, true, 2, 40, 1.1", "2, 1, 1, 0.05, 5, false, 90, 270, 0.7"})
-    void pausesInTurnCostLittleAndARequestASecondIsEnoughToGain(
+    @CsvSource({"5, 5, 100, 0.065, 11.5, true, 2, 40, 1.0", "2, 1, 1, 0.05, 5, false, 90, 270, 0.7"})
+    void pausesInTurnCostNothingAndARequestASecondIsEnoughToGain(
             int servers,
             int hit,
             int rate,
