@@ -44,6 +44,7 @@ final class ServiceWatch {
     // delay, and may still show its outage.
     private static final Duration SETTLING = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FRONT_PAGES = Duration.ofSeconds(5);
+    private static final Duration WITHOUT_FAILURE = Duration.ofSeconds(10);
     private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
     // One failure in a middleware keeps up the suspicion for this long, which is enough for one comparison.
     private static final Duration AFTER_MIDDLEWARE_FAILURE = Duration.ofSeconds(6);
@@ -222,7 +223,15 @@ final class ServiceWatch {
             return Optional.empty();
         }
         Outcomes lately = own.requests() > LATEST ? recent.latest(LATEST, Set.of(backend)) : own;
-        return trial.acquits(lately, now) ? Optional.empty() : Optional.of(trial);
+        return trial.acquits(lately, now) || (trial.ejections() == 0 && hasRecovered(backend, now))
+                ? Optional.empty()
+                : Optional.of(trial);
+    }
+
+    /** With few clients, a small share would take minutes to bring enough requests. The next failure begins a new trial. */
+    private boolean hasRecovered(BackendId backend, Instant now) {
+        Outcomes lately = recent.since(now.minus(WITHOUT_FAILURE), Set.of(backend));
+        return lately.answered() > 0 && lately.bad() == 0;
     }
 
     private Optional<Suspicion> afterEjection(

@@ -100,6 +100,17 @@ class ServiceWatchTest {
     }
 
     @Test
+    void withFewClientsATrialEndsSoonAfterTheFailuresDo() {
+        SimulatedSite three = new SimulatedSite(SICK, TWIN, THIRD);
+        three.run(12, 1, AT_THE_SICK);
+        assertThat(three.report().suspicions()).containsOnlyKeys(SICK.id());
+
+        three.run(30, 1, (_, _) -> false);
+
+        assertThat(three.report().suspicions()).isEmpty();
+    }
+
+    @Test
     void aBackendThatDiesIsLeftToItsCheck() {
         site.frontPageFailsAt(SICK);
 
