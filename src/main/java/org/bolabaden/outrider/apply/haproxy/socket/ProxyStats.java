@@ -22,6 +22,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param tracked the {@code backend/server} whose check the server follows; empty if none
  * @param failure the details of the last check, if it has failed at layer 7
  * @param fall how many failed checks in a row take the server out; 0: not checked
+ * @param failures how many of those have failed, while the server is still up
  * @param weight the effective weight; in a backend's row the sum
  * @param traffic the traffic counters
  */
@@ -36,6 +37,7 @@ public record ProxyStats(
         String tracked,
         Optional<CheckFailure> failure,
         long fall,
+        long failures,
         long weight,
         TrafficTotals traffic) {
     public static final int BACKEND_ROW = 1;
@@ -79,11 +81,18 @@ public record ProxyStats(
                         row.text("tracked"),
                         CheckFailure.of(row),
                         row.number("check_fall"),
+                        failures(row),
                         row.number("weight"),
                         totals.computeIfAbsent(TrafficTotals.of(row), Function.identity())));
             }
         }
         return rows;
+    }
+
+    /** A server's health counts down from {@code rise + fall - 1}, and below {@code rise} the server is down. */
+    private static long failures(TableRow row) {
+        long left = row.number("check_health") - row.number("check_rise");
+        return left < 0 ? 0 : Math.max(0, row.number("check_fall") - 1 - left);
     }
 
     /** HAProxy has no word for {@code random}, its default from 3.3. It has none for {@code sticky} either, which ignores weights. */

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
@@ -33,11 +34,12 @@ final class UnconfirmedRemovals {
     /**
      * The outage of a server that was up in HAProxy when Outrider took it out.
      *
+     * @param counted how many failures HAProxy had counted by then
      * @param failed whether HAProxy's check was seen to fail meanwhile
      */
-    private record Outage(long began, long ended, boolean planned, boolean failed) {
+    private record Outage(long counted, long began, long ended, boolean planned, boolean failed) {
         Outage seen(boolean out, boolean failing, long now) {
-            return new Outage(began, planned || out || failing ? now : ended, out, failed || failing);
+            return new Outage(counted, began, planned || out || failing ? now : ended, out, failed || failing);
         }
 
         boolean isUnconfirmed(WrittenCheck check, boolean needed) {
@@ -46,7 +48,8 @@ final class UnconfirmedRemovals {
                 return !failed || length.compareTo(check.longestFall().plus(LAG)) < 0;
             }
             boolean passedAllAlong = !failed && length.toNanos() > 2 * ReadingSchedule.FULL_PASS;
-            return passedAllAlong || length.compareTo(check.shortestFall()) < 0;
+            Duration unnoticed = check.interval().orElse(Duration.ZERO).multipliedBy(counted);
+            return passedAllAlong || length.plus(unnoticed).compareTo(check.shortestFall()) < 0;
         }
     }
 
@@ -56,18 +59,31 @@ final class UnconfirmedRemovals {
                 .filter(command -> command instanceof Command.HealthDown)
                 .flatMap(command -> actual.server(command.server()).stream())
                 .filter(server -> server.operational() != 0)
-                .forEach(server -> outages.putIfAbsent(server.ref(), new Outage(now, now, true, false)));
+                .forEach(server -> outages.putIfAbsent(
+                        server.ref(), new Outage(counted(server.ref(), actual), now, now, true, false)));
+    }
+
+    private static long counted(ServerRef server, ActualState actual) {
+        ProxyStats row = actual.serverStats().get(server);
+        return row == null || ProxyChecks.passed(row) ? 0 : row.failures();
     }
 
     /** Follows the outages, and returns the servers that may be marked up now. */
     Set<ServerRef> ended(
             DesiredState desired, ActualState actual, WrittenChecks written, ProxyChecks checks, long now) {
-        outages.keySet()
-                .removeIf(ref ->
-                        actual.server(ref).filter(ServerState::checkedDown).isEmpty());
         if (outages.isEmpty()) {
             return Set.of();
         }
+        // A reload brings a server up in the middle of its outage.
+        Set<ServerRef> out = desired.pools().stream()
+                .flatMap(pool -> pool.servers().stream())
+                .filter(server -> !server.ready())
+                .map(DesiredState.Server::ref)
+                .collect(Collectors.toSet());
+        outages.keySet()
+                .removeIf(ref -> actual.server(ref)
+                        .filter(server -> server.checkedDown() || (server.serving() && out.contains(ref)))
+                        .isEmpty());
         Set<ServerRef> ended = new HashSet<>();
         for (DesiredState.Pool pool : desired.pools()) {
             boolean needed = pool.servers().stream().noneMatch(server -> serves(server, actual));

@@ -232,7 +232,7 @@ class ServerDiffPropertyTest {
     static ProxyStats stats(ServerRef ref, boolean backup) {
         TrafficTotals nothing = new TrafficTotals(false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new ProxyStats(
-                ref.backend(), ref.server(), false, "", "", "", backup, "", Optional.empty(), 0, 1, nothing);
+                ref.backend(), ref.server(), false, "", "", "", backup, "", Optional.empty(), 0, 0, 1, nothing);
     }
 
     private static InetAddress address(int last) {

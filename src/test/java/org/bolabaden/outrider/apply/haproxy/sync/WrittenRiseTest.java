@@ -51,6 +51,50 @@ class WrittenRiseTest {
     }
 
     @Test
+    void aReloadDuringAnOutageDoesNotShortenIt() throws Exception {
+        // The new worker's first check of the last server comes late, so that server is up until Outrider takes it out
+        // again.
+        try (TcpServer first = TcpServer.echo();
+                SteppedSync pool = new SteppedSync(
+                        directory,
+                        HaproxyVersion.V3_2,
+                        "server two 127.0.0.1:" + first.port() + " check inter 10m",
+                        "server one 127.0.0.1:1 check inter 10m fall 2")) {
+            Plans out = Plans.service("pool").maint(HOST, 1).ready(HOST, first.port());
+            pool.apply(out);
+            pool.skip(Duration.ofHours(1));
+            pool.reload();
+            pool.apply(out);
+
+            pool.apply(Plans.service("pool").ready(HOST, 1).maint(HOST, first.port()));
+
+            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+        }
+    }
+
+    @Test
+    void theFailuresThatHaproxyCountedBeforeOutriderNoticedBelongToTheOutage() throws Exception {
+        TcpServer first = TcpServer.echo();
+        int port = first.port();
+        try (SteppedSync pool = new SteppedSync(
+                directory,
+                HaproxyVersion.V3_2,
+                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
+                "server two 127.0.0.1:2")) {
+            awaitResult(pool, "L4OK");
+            first.close();
+            DrivenHaproxy.eventually(
+                    () -> assertThat(pool.haproxy.read().serverStats().values()).anyMatch(row -> row.failures() > 10));
+            pool.apply(Plans.service("pool").maint(HOST, port).ready(HOST, 2));
+
+            pool.skip(Duration.ofSeconds(9));
+            pool.apply(Plans.service("pool").ready(HOST, port).ready(HOST, 2));
+
+            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+        }
+    }
+
+    @Test
     void ourHoldEndsOnceHaproxysCheckFailsTooSoThatItCountsTheRiseUndisturbed() throws Exception {
         TcpServer health = TcpServer.echo();
         try (SteppedSync pool = new SteppedSync(
