@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.verdict;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import org.bolabaden.outrider.support.cause.StepFault;
 /** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceCauses {
     private static final int MOST_NAMED = 3;
+    private static final Duration FAILOVER = Duration.ofSeconds(2);
 
     private final Facts facts;
     private final VerdictWords words;
@@ -59,7 +61,7 @@ final class ServiceCauses {
         List<OfBackend> seen = all.stream()
                 .filter(backend -> !facts.isOutOfSight(backend.node()))
                 .toList();
-        if (seen.stream().anyMatch(backend -> backend.serving() && !backend.isDown())) {
+        if (seen.stream().anyMatch(backend -> backend.serving() && !backend.isDown()) || isFailingOver(seen)) {
             return service.panic().isPresent() || seen.stream().anyMatch(OfBackend::isTrouble)
                     ? Condition.TROUBLE
                     : Condition.WELL;
@@ -69,6 +71,18 @@ final class ServiceCauses {
             return Condition.UNKNOWN;
         }
         return !all.isEmpty() && all.stream().allMatch(OfBackend::planned) ? Condition.PLANNED : Condition.DOWN;
+    }
+
+    /** Returns true in the moment between a backend's failed health check and the proxy's switch to a healthy backup. */
+    private boolean isFailingOver(List<OfBackend> backends) {
+        return backends.stream()
+                        .anyMatch(backend -> backend.serving()
+                                && Duration.between(backend.since(), facts.now())
+                                                .abs()
+                                                .compareTo(FAILOVER)
+                                        < 0)
+                && backends.stream()
+                        .anyMatch(backend -> backend.status() == BackendVerdict.Status.UP && !backend.planned());
     }
 
     /** Returns the causes of the services, except those that follow from the failure of these nodes. */

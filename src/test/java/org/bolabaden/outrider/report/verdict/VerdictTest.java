@@ -89,6 +89,16 @@ class VerdictTest {
         assertThat(verdict.causes()).extracting(Cause::title).containsExactly("blog has no owner_router");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, All sites are up", "3, 1 site is down"})
+    void theProxyGetsAMomentToSwitchToAHealthyBackup(int seconds, String headline) {
+        var dead =
+                new Facts.OfBackend("a:80", "a", Status.DOWN, true, false, false, NOW.minusSeconds(seconds), "refused");
+        var backup = new Facts.OfBackend("b:80", "b", Status.UP, false, false, false, NOW, "");
+
+        assertThat(of(Contact.ANSWERS, site("www", dead, backup)).headline()).startsWith(headline);
+    }
+
     @Test
     void aRefusedTwinIsTroubleWhileAnotherServes() {
         Verdict verdict =
