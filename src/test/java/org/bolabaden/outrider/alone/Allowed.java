@@ -26,7 +26,7 @@ enum Allowed {
                     && history.events(server)
                             .anyMatch(event -> event.path("reason").asText().startsWith("on trial")
                                     && history.round.timeOf(event) <= at + 1
-                                    && history.round.timeOf(event) > at - 70);
+                                    && history.round.timeOf(event) > at - 45);
         }
     },
     WEIGHTS_OUTLAST_A_KILL("the weights of a killed Outrider stay until it starts again") {
@@ -75,6 +75,22 @@ enum Allowed {
                     && history.reported(server, "backend_held", "backend_released", at - StateRules.SLACK, at);
         }
     },
+    UNCHECKED_SERVER_OUTLASTS_A_KILL(
+            "a server without `check` stays down if Outrider is killed during its outage and loses its `state_dir`") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            Scenario scenario = history.round.scenario;
+            return scenario.version() == HaproxyVersion.V2_6
+                    && scenario.mode() == Scenario.Mode.FOLLOW
+                    && history.backend.check().form() == CheckForm.NONE
+                    && scenario.kill()
+                            .filter(kill -> kill.losesState() && kill.at() < at)
+                            .filter(kill -> history.samples(kill.at(), kill.at() + 2)
+                                    .anyMatch(
+                                            sample -> !sample.ours().get(server).up()))
+                            .isPresent();
+        }
+    },
     STATUS_COUNTS_ANEW("can miss that for some seconds after a reload, or after a server goes in or out") {
         @Override
         boolean applies(History history, int server, double at) {
@@ -107,8 +123,9 @@ enum Allowed {
 
     /** Whether a server that has recovered may still be out. */
     static boolean staysOut(History history, int server, double at) {
-        return at < history.round.stoppedAt
-                && (EJECTED_SERVER_WAITS.applies(history, server, at)
-                        || UNCHECKED_SERVER_IS_DAMPED.applies(history, server, at));
+        return UNCHECKED_SERVER_OUTLASTS_A_KILL.applies(history, server, at)
+                || (at < history.round.stoppedAt
+                        && (EJECTED_SERVER_WAITS.applies(history, server, at)
+                                || UNCHECKED_SERVER_IS_DAMPED.applies(history, server, at)));
     }
 }

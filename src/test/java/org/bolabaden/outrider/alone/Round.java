@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 final class Round {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(400);
     private static final double STATUS_INTERVAL = 3;
-    // The manual promises the weights back within half a minute, but a trial among few clients takes a minute.
-    private static final double RECOVERY = 85;
+    // The manual promises the weights back within half a minute, but a trial among few clients must end first.
+    private static final double RECOVERY = 70;
     private static final double LONGEST_RISE = 25;
 
     private final Farm farm;

@@ -46,6 +46,10 @@ final class StatusRules {
     static Optional<String> inventedOutage(History history) {
         String name = history.backend.name();
         return history.round.statuses.stream()
+                // A stall of the test's own servers fails a new worker's first health check, while the old worker
+                // serves on.
+                .filter(status -> !(history.round.paused(status.at() - StateRules.SLACK, status.at())
+                        && history.round.reloaded(status.at() - StateRules.SLACK, status.at())))
                 .flatMap(status -> status.faultsOf(name)
                         .filter(cause -> RoundLog.Status.takesDown(cause, name))
                         .filter(cause -> allGot(history, status.at(), request -> request.ours() != Outcome.FAILED))
