@@ -12,6 +12,7 @@
 #   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
 #   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
 #   --profiles "edge redis"    what runs here: edge, redis, observability or logs; default: edge
+#   --entry-points HTTP,HTTPS  the names that your labels give Traefik's entry points at ports 80 and 443; default: web,websecure
 #   --beside                   keep the Traefik that runs on this host: docs/own-proxies.md#keep-your-own-traefik; the default on a new host that has one
 #   --container NAME           that Traefik's container, where several run
 #   --image NAME               a published image of outrider-edge, in place of a build
@@ -98,6 +99,7 @@ make_all() {
     make_secrets
     make_files
     make_host_files
+    make_guard
     if ! writing || [ $START = no ]; then add_docker_address; fi
 }
 
@@ -127,6 +129,7 @@ say_containers() {
         if [ -n "$services" ]; then step "$action $services"; fi
     done
     if [[ ${PLANNED[traefik]:-} =~ ^re(place|start)$ ]]; then say "     Traefik starts anew: $(traefik_restart_cost)"; fi
+    if renames_for_outrider; then say "     Outrider stops meanwhile, and watcher.yaml gets the entry points' new names"; fi
     if [ "${PLANNED[haproxy]:-}" = replace ]; then say "     HAProxy starts anew: connections to databases and WebSockets to other nodes end"; fi
     if [[ " $(planned replace) " == *" redis "* ]]; then
         say "     Redis here is away for some seconds; of several nodes upgrade.sh moves its primary to another one first"
@@ -137,7 +140,11 @@ say_containers() {
 plan() {
     remember_unfinished
     WRITE=no make_all
+    check_entry_points
+    end_if_failed
+    WRITE=no finish_renaming
     if [ $START = yes ]; then
+        if must_load_guard; then changed "the firewall rules against forged client addresses"; fi
         draft_compose_env
         if ! plan_containers; then
             remove_compose_draft
@@ -205,11 +212,18 @@ if [ $DRY = no ]; then
     # Without this trap, Ctrl-C would end only the current child process, and the script would go on.
     trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
     if [ ${#CHANGES[@]} -gt 0 ]; then WRITE=yes make_all; fi
+    if [ $START = no ] && ! running_here traefik; then WRITE=yes finish_renaming; fi
     if [ $START = yes ]; then
         COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
         if runs_outrider && ! is_built; then must "Outrider's image cannot be had, and what runs goes on" build_images; fi
         pull_missing_pins "$(pinned_images)"
+        load_guard
         must "the containers are not all as they should be" start_containers
+        # The rules depend on Traefik's network, which may be known only now.
+        look
+        WRITE=yes make_guard
+        load_guard
+        advise_on_guard
         WRITE=yes add_docker_address
         rm -f "$(unfinished)"
         "$HERE/check-firewall.sh" "${SETTINGS[DOCKER_ADDRESS]}" "${SETTINGS[BOLABADEN_ETC]}" || warn "the firewall cannot be read"

@@ -1,6 +1,7 @@
 #!/bin/bash
-# Notes the ports of tcp services that this host's firewall closes for its own containers, in the file closed-ports. Outrider makes a cause
-# of each line. bootstrap.sh runs this, and so do `outrider status`, `explain` and `discovered`. Without root it does nothing.
+# Notes the ports of tcp services that this host's firewall closes for its own containers, and the public ports that it closes for clients,
+# in the file closed-ports. Outrider makes a cause of each line.
+# bootstrap.sh runs this, and so do `outrider status`, `explain` and `discovered`. Without root it does nothing.
 #
 #   check-firewall.sh DOCKER_ADDRESS BOLABADEN_ETC
 set -euo pipefail
@@ -60,11 +61,27 @@ judge() { # PORT
     printf '%s\t%s\t%s\n' "$1" "this host's firewall closes $ADDRESS:$1 for Docker's networks ($program, chain $chain)" "$remedy"
 }
 
+public_ports() { sed -n 's/^# Port \([0-9]*\) is public\.$/\1/p' "$RENDERED" 2>/dev/null || true; }
+
+# Prints the line for a public port that is closed. An owner who has a rule for that port has chosen its clients.
+judge_public() { # PORT
+    local program chain
+    if grep -vF " $ADDRESS" <<<"$RULES" | grep -E "dports? [{0-9, ]*\b$1\b" >/dev/null; then return; fi
+    read -r program chain < <(closed_by "$RULES" 4 "$1") || return 0
+    program=$(managed_by "$(firewall_manager)" "$program" "$chain")
+    printf '%s\t%s\t%s\tpublic\n' "$1" "this host's firewall closes the public port $1 ($program, chain $chain)" \
+        "$(how_to_open "$1" "$program" "${chain%% *}" "${chain#* }")"
+}
+
 if [ $EUID -ne 0 ]; then exit; fi
-PORTS=$(bound_ports) CLOSED=''
+PORTS=$(bound_ports) CLOSED='' RULES=''
 if [ -n "$PORTS" ] && NETWORKS=$(container_networks) && [ -n "$NETWORKS" ]; then
     RULES=$(firewall_rules 4)
     CLOSED=$(for port in $PORTS; do judge "$port"; done)
+fi
+if [ -n "$(public_ports)" ]; then
+    RULES=${RULES:-$(firewall_rules 4)}
+    CLOSED=$({ for port in $(public_ports); do judge_public "$port"; done && echo "$CLOSED"; } | awk 'NF && !seen[$1]++')
 fi
 if [ -z "$CLOSED" ]; then
     rm -f "$NOTED"

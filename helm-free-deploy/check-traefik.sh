@@ -25,9 +25,9 @@ look_at_traefik "$@" || exit 2
 report_traefik
 
 # Keeps only the facts about Traefik that the definition of Outrider's container depends on.
-footing() { grep -E '^(PROJECT|DIRECTORY|MOUNT|GROUP)=' || true; }
+footing() { grep -E '^(PROJECT|DIRECTORY|MOUNT|GROUP|NETWORK)=' || true; }
 if [ "$(footing <<<"$FACTS")" != "$(stored_facts | footing)" ]; then
-    echo "But Traefik's directory, user or project has changed since Outrider was set up: sudo $BUNDLE/bootstrap.sh"
+    echo "But Traefik's directory, user, network or project has changed since Outrider was set up: sudo $BUNDLE/bootstrap.sh"
     exit 1
 fi
 [ "$TRAEFIK_LACKS" = no ] && ! lacks_include

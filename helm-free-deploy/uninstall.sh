@@ -44,6 +44,7 @@ say_plan() {
     step "stop and remove the containers $(words "$(awk '{ print $6 }' <<<"$SEEN" | sort)")"
     if is_beside; then step "take Outrider's files out of your Traefik's directory; that Traefik goes on running"; fi
     step "remove Outrider's images"
+    if [ -e "$(guard_file)" ]; then step "remove Outrider's firewall rules, and $GUARD_UNIT"; fi
     if [ $PURGE = no ]; then step "put your settings and the data of ${DATA[*]} into $KEPT; the fleet's tokens, Redis' password and Outrider's copies of the certificates are deleted"; fi
     step "remove what bootstrap.sh and the node's programs have made in $ETC and $STATE, and their $SYSCTL_FILE, $COMMAND and $BUNDLE_HOME"
 }
@@ -105,6 +106,7 @@ agree
 cd /
 remove_containers || { fail "the containers cannot be removed, see above" "run this again" && exit 1; }
 uninstall_beside
+WRITE=yes remove_guard
 if [ $PURGE = no ]; then put_aside; fi
 remove_files
 say_what_is_left

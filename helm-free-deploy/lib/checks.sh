@@ -106,14 +106,14 @@ check_ports() {
     if [ "$FAILED" -eq "$before" ] && [ -n "$free" ]; then ok "free ports:$free"; fi
 }
 
-check_port() { # ADDRESS PORT SERVICE
+check_port() { # ADDRESS PORT SERVICE [REMEDY]
     local holder
     # A listener on the same port conflicts only if it has the same address, or if either address is the wildcard.
     holder=$(ss -Hltnp "sport = :$2" | awk -v wanted="$1" '
         { address = $4; sub(/:[0-9]+$/, "", address); gsub(/[][]/, "", address); sub(/%.*/, "", address) }
         !found && (wanted == "*" || address == wanted || address == "*" || address == "0.0.0.0" || address == "::") { print $4, $6; found = 1 }')
     if [ -n "$holder" ] && ! is_own "$holder" "$3"; then
-        fail "port $2, which $3 wants, is held by $(sed -E 's/.*\(\("([^"]*)".*/\1/' <<<"$holder") at ${holder%% *}" "$(stop_command "$2" "$holder")"
+        fail "port $2, which $3 wants, is held by $(sed -E 's/.*\(\("([^"]*)".*/\1/' <<<"$holder") at ${holder%% *}" "${4:-$(stop_command "$2" "$holder")}"
     fi
 }
 

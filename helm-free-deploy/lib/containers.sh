@@ -184,15 +184,17 @@ reload() { # SERVICE
 
 traefik_restart_cost() { echo "no visitor is refused, but open WebSockets and long downloads end"; }
 
-# Replaces a proxy. The new container listens before the old one stops, so that no client is refused. The Traefik of an older compose.yaml
-# does not share its ports, and has to stop first.
+# Replaces a proxy. The new container listens before the old one stops, so that no client is refused. A Traefik that cannot share its
+# ports has to stop first.
 roll() { # SERVICE
-    local old new pid exit=0
+    local old new pid ports exit=0
     old=$(container_of "$1")
     pid=$(property "$old" '{{.State.Pid}}')
     if [ "$1" = traefik ]; then
+        share_listeners "$pid"
+        readarray -t ports < <(traefik_ports)
         # Visitors stay with the old Traefik until the new one is ready. The health check on port 8082 has to reach the new one.
-        prefer_listener 0 "$pid" 80 443
+        prefer_listener 0 "$pid" "${ports[@]}"
         prefer_listener 1 "$pid" 8082
     fi
     compose up -d --no-deps --no-recreate --scale "$1=2" "$1" || exit=$?
@@ -220,9 +222,15 @@ roll() { # SERVICE
     keep_only "$1" "$new"
 }
 
+# Stops the old container if it holds the port that the new one lacks. That would not help if another program holds it.
 take_ports() { # OLD NEW
-    docker logs "$2" 2>&1 | grep -i 'address already in use' >/dev/null &&
-        docker stop "$1" >/dev/null && docker restart "$2" >/dev/null && wait_for_health "$2"
+    local error
+    error=$(docker logs "$2" 2>&1 | grep -i 'address already in use' | tail -n 1) || return
+    if [[ $error =~ listen\ (tcp|udp)\ [^\ ]*:([0-9]+): ]]; then
+        is_own "$(ss -Hlnp "--${BASH_REMATCH[1]}" "sport = :${BASH_REMATCH[2]}" | sed -n 1p)" traefik || return
+        warn "the running Traefik cannot share its ports (reusePort), so it stops first: clients are refused for some seconds"
+    fi
+    docker stop "$1" >/dev/null && docker restart "$2" >/dev/null && wait_for_health "$2"
 }
 
 wait_for_health() { # CONTAINER
@@ -240,11 +248,12 @@ wait_for_health() { # CONTAINER
 
 # Removes the service's other containers, and renames this one to bolabaden-SERVICE-1.
 keep_only() { # SERVICE CONTAINER
-    local running container
+    local running container ports
     running=$(containers_of "$1" running)
     if [ "$1" = traefik ] && [ "$(wc -w <<<"$running")" -gt 1 ]; then
+        readarray -t ports < <(traefik_ports)
         # The containers listed after this one are older, so their count is this one's listener number.
-        prefer_listener "$(sed "0,/$2/d" <<<"$running" | wc -w)" "$(property "$2" '{{.State.Pid}}')" 80 443
+        prefer_listener "$(sed "0,/$2/d" <<<"$running" | wc -w)" "$(property "$2" '{{.State.Pid}}')" "${ports[@]}"
         # Give clients that have just connected to another container time to send their first request.
         sleep 1
     fi
@@ -270,6 +279,17 @@ up_until_healthy() {
     done
 }
 
+# Outrider starts again also if the new Traefik fails.
+roll_to_new_names() {
+    local outrider exit=0
+    outrider=$(container_of outrider)
+    if [ -n "$outrider" ]; then docker stop "$outrider" >/dev/null; fi
+    give_routers_both_names
+    if roll traefik; then WRITE=yes finish_renaming; else exit=1; fi
+    if [ -n "$outrider" ]; then docker restart "$outrider" >/dev/null; fi
+    return $exit
+}
+
 start_containers() {
     local service before=$FAILED
     if is_beside; then start_beside; fi
@@ -278,8 +298,10 @@ start_containers() {
     for service in traefik haproxy; do
         # An interrupted run may have left extra containers of this service.
         if running_here "$service"; then keep_only "$service" "$(container_of "$service")"; fi
-        if [[ ${PLANNED[$service]:-} =~ ^re(place|start)$ ]] && running_here "$service"; then roll "$service"; fi
+        if [[ ! ${PLANNED[$service]:-} =~ ^re(place|start)$ ]] || ! running_here "$service"; then continue; fi
+        if [ "$service" = traefik ] && renames_for_outrider; then roll_to_new_names; else roll "$service"; fi
     done
+    WRITE=yes finish_renaming
     if ! up_until_healthy; then
         for service in "${SERVICES[@]}"; do
             if [[ $(grep "^$(container_of "$service") " <<<"$SEEN") =~ \ running\ .*(unhealthy|starting)\)$ ]] || ! running_here "$service"; then

@@ -45,12 +45,14 @@ managed_by() { # MANAGER PROGRAM CHAIN
     if [[ $1:$2 == ufw:ip*tables* || $1:$3 == firewalld:*firewalld* || $1:$2 == firewalld:ip*tables* ]]; then echo "$1"; else echo "$2"; fi
 }
 
-how_to_open() { # PROGRAM CHAIN...
+how_to_open() { # PORTS PROGRAM CHAIN...
+    local ports=$1
+    shift
     case $1 in
-        ufw) echo "sudo ufw allow 80,443/tcp" ;;
-        firewalld) echo "sudo firewall-cmd --permanent --add-port=80/tcp --add-port=443/tcp && sudo firewall-cmd --reload" ;;
-        nftables) echo "sudo nft insert rule ${*:2} tcp dport '{ 80, 443 }' accept, and write that into /etc/nftables.conf" ;;
-        *) echo "sudo $1 -t $2 -I $3 -p tcp -m multiport --dports 80,443 -j ACCEPT, and save the rules" ;;
+        ufw) echo "sudo ufw allow $ports/tcp" ;;
+        firewalld) echo "sudo firewall-cmd --permanent --add-port=${ports//,//tcp --add-port=}/tcp && sudo firewall-cmd --reload" ;;
+        nftables) echo "sudo nft insert rule ${*:2} tcp dport '{ ${ports//,/, } }' accept, and write that into /etc/nftables.conf" ;;
+        *) echo "sudo $1 -t $2 -I $3 -p tcp -m multiport --dports $ports -j ACCEPT, and save the rules" ;;
     esac
 }
 
@@ -65,7 +67,7 @@ check_visitors_ports() { # RULES 4|6 MANAGER
         read -r program chain <<<"$place"
         program=$(managed_by "$3" "$program" "$chain")
         warn "the firewall closes TCP ${closed[$place]} over IPv$2 ($program, chain $chain). Visitors and the certificate authority need" \
-            "80 and 443: $(how_to_open "$program" "${chain%% *}" "${chain#* }")"
+            "80 and 443: $(how_to_open 80,443 "$program" "${chain%% *}" "${chain#* }")"
     done
     [ ${#closed[@]} -eq 0 ]
 }
@@ -92,7 +94,7 @@ check_firewall() {
     if ! has_profile edge && ! stored_facts | grep -x NETWORK=host >/dev/null; then
         : # Docker opens the ports that a Traefik in a bridge network publishes.
     elif [ -n "$manager" ] && ! grep -E 'hook input|^:INPUT' <<<"$rules" >/dev/null; then
-        warn "the firewall $manager is active, and its rules cannot be read. If it closes TCP 80 or 443: $(how_to_open "$manager")"
+        warn "the firewall $manager is active, and its rules cannot be read. If it closes TCP 80 or 443: $(how_to_open 80,443 "$manager")"
     else
         check_visitors_ports "$rules" 4 "$manager" || open=no
         if [ -n "$(ip -o -6 addr show scope global 2>/dev/null | grep -v ' inet6 f[cd]' || true)" ]; then

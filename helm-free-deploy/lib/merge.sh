@@ -58,7 +58,7 @@ means_the_same() { # PATH CHECKSUM'S PATH NEXT FILE
 
 # Merges the new version on standard input into the file. The stored checksum covers the owner's edits too, so that they also cause a reload
 # or restart.
-put_merged() { # TEMPLATE PATH
+put_merged() { # TEMPLATE PATH [FILTER OF THE RESULT]
     local file=$ROOT$2 made=${SETTINGS[BOLABADEN_STATE]}/made/${2##*/} work loaded=no
     work=$(mktemp -d)
     cat >"$work/new"
@@ -81,7 +81,7 @@ put_merged() { # TEMPLATE PATH
                 "Write it without aliases, with each key and each address on a line of its own, and run this again"
         fi
     fi
-    unfold_nodes <"$work/merged" >"$work/whole"
+    unfold_nodes <"$work/merged" | "${3:-cat}" >"$work/whole"
     if means_the_same "$2" "$made.sha256" "$work/whole"; then loaded=yes; fi
     LOADED=$loaded put 0644 0:0 "$2" <"$work/whole"
     put 0644 0:0 "$made" <"$work/new"

@@ -58,7 +58,7 @@ use_loopback() {
 }
 
 new_watcher() {
-    fill outrider/watcher.yaml.in | for_own_traefik
+    fill outrider/watcher.yaml.in | for_entry_points | for_own_traefik
     if outrider_orders; then
         echo "# One node orders each certificate, and all serve it: docs/certificates.md. With it you accept the authority's terms."
         certificates_line
@@ -102,11 +102,12 @@ make_files() {
     if registry_travels; then link_registry; fi
     put 0644 0:0 "$etc/docker-filter/haproxy.cfg" <"$HERE/docker-filter/haproxy.cfg"
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
-    fill traefik/traefik.yml.in | for_discovery | for_present_traefik | for_orderer |
-        put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml"
+    if writing; then record_entry_points "$ROOT$etc/traefik/traefik.yml"; fi
+    fill traefik/traefik.yml.in | for_discovery | for_present_traefik | for_orderer | for_entry_points |
+        put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml" with_shared_ports
     API_KEY=$(random) awk '{ sub(/@API_KEY@/, ENVIRON["API_KEY"]); print }' "$HERE/traefik/dynamic/bolabaden-api.yaml.in" |
         put_once 0640 0:65532 "$etc/traefik/dynamic/bolabaden-api.yaml"
-    fill traefik/dynamic/certificates.yaml.in | for_orderer |
+    fill traefik/dynamic/certificates.yaml.in | for_orderer | for_entry_points |
         put_merged traefik/dynamic/certificates.yaml.in "$etc/traefik/dynamic/certificates.yaml"
     put_merged haproxy/base.cfg "$etc/haproxy/base.cfg" <"$HERE/haproxy/base.cfg"
     for file in scrape-file-sd.yml outrider.rules.yml; do

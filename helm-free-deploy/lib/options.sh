@@ -5,7 +5,7 @@ declare -A GIVEN=()
 declare -A KEY_OF_OPTION=(
     [--domain]=DOMAIN [--email]=ACME_EMAIL [--name]=NODE [--address]=NODE_ADDRESS [--public-address]=PUBLIC_ADDRESS
     [--nodes]=NODES [--profiles]=PROFILES [--build]=OUTRIDER_BUILD [--image]=OUTRIDER_IMAGE [--authority]=ACME_CA
-    [--container]=TRAEFIK_CONTAINER
+    [--container]=TRAEFIK_CONTAINER [--entry-points]=ENTRY_POINTS
 )
 
 # Notes `--domain example.org` or `--set DOMAIN=example.org`. Returns 1 for any other option.

@@ -80,7 +80,7 @@ remove_state() {
         rm -f "$STATE/traefik/acme.json"
     fi
     rm -rf "$STATE/traefik/outrider-tmp"
-    rm -f "$STATE"/made/{traefik.yml,certificates.yaml,base.cfg}{,.sha256} "$STATE"/.{unfinished,restored}
+    rm -f "$STATE"/made/{traefik.yml,certificates.yaml,base.cfg}{,.sha256} "$STATE/made/entry-points" "$STATE"/.{unfinished,restored}
     remove_empty "$STATE/traefik" "$STATE/made"
     if [ "$PURGE" = no ]; then return; fi
     for name in "$STATE"/kept-*; do

@@ -3,10 +3,11 @@
 # Sourced by all scripts of the bundle.
 
 KEYS=(DOMAIN ACME_EMAIL NODE NODE_ADDRESS NODES ACME_CA PROFILES OUTRIDER_BUILD OUTRIDER_IMAGE REDIS_PRIMARY REDIS_QUORUM LOKI_URL
-    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS TRAEFIK_CONTAINER DOCKER_ADDRESS)
+    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS TRAEFIK_CONTAINER DOCKER_ADDRESS
+    ENTRY_POINTS ADDRESS_GUARD)
 declare -A SETTINGS=()
 
-for part in bundle yaml addresses certificates features options beside gateway; do
+for part in bundle yaml addresses certificates features options beside gateway entry-points renaming guard; do
     # shellcheck source=/dev/null
     . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
 done
@@ -30,6 +31,8 @@ default_of() { # KEY
         LOKI_URL) echo http://127.0.0.1:3100/loki/api/v1/push ;;
         TRAEFIK_READ_TIMEOUT) echo 10m ;;
         DOCKER_ADDRESS) default_docker_address ;;
+        ENTRY_POINTS) echo web,websecure ;;
+        ADDRESS_GUARD) default_guard ;;
         BOLABADEN_ETC) echo /etc/bolabaden ;;
         BOLABADEN_STATE) echo /var/lib/bolabaden ;;
     esac
@@ -61,7 +64,8 @@ explain() { # KEY
         ACME_EMAIL) echo "your mail address for the certificate authority, whose terms you accept with it" ;;
         PROFILES) echo "what runs here: edge or beside, redis, observability or logs" ;;
         CERTIFICATES) echo "outrider or traefik" ;;
-        DISCOVERY) echo "yes or no" ;;
+        DISCOVERY | ADDRESS_GUARD) echo "yes or no" ;;
+        ENTRY_POINTS) echo "the names of the entry points at ports 80 and 443, such as http,https" ;;
         REGISTRY) echo "peers or own" ;;
         DNS) echo "cloudflare or none" ;;
         PUBLIC_ADDRESS) echo "the address at which visitors reach this node" ;;
@@ -83,7 +87,8 @@ pattern_of() { # KEY
         DOCKER_ADDRESS) echo '^(none|[0-9]{1,3}(\.[0-9]{1,3}){3})$' ;;
         TRAEFIK_CONTAINER) echo '^([A-Za-z0-9][A-Za-z0-9._-]*)?$' ;;
         CERTIFICATES) echo '^(outrider|traefik)$' ;;
-        DISCOVERY) echo '^(yes|no)$' ;;
+        DISCOVERY | ADDRESS_GUARD) echo '^(yes|no)$' ;;
+        ENTRY_POINTS) echo '^[A-Za-z][A-Za-z0-9_-]*,[A-Za-z][A-Za-z0-9_-]*$' ;;
         REGISTRY) echo '^(peers|own)$' ;;
         DNS) echo '^(cloudflare|none)$' ;;
         PUBLIC_ADDRESS) echo '^[0-9A-Fa-f.:]*$' ;;

@@ -27,7 +27,15 @@ look_at_traefik() { # OPTION...
     if [ $exit -eq 1 ]; then TRAEFIK_LACKS=yes; fi
     REPORT=$(sed -n 's/^SAY=//p; s/^WARN=/warning: /p' <<<"$said")
     FACTS=$(grep -vE '^(SAY|WARN)=' <<<"$said")
-    FACTS+=$'\n'GROUP=$(group_of_traefik)
+    FACTS+=$'\n'GROUP=$(group_of_traefik)$'\n'PORTS=$(words "$(ports_of_traefik | sed 's/.*://' | sort -nu)")
+}
+
+# Prints ADDRESS:PORT of each TCP port that Traefik has on the host.
+ports_of_traefik() {
+    local pid
+    pid=$(docker top "$(fact CONTAINER)" -o pid,comm | awk 'NR == 2 || $2 == "traefik" { pid = $1 } END { print pid }')
+    docker port "$(fact CONTAINER)" | awk '/\/tcp / { print $NF }'
+    ss -Hltnp 2>/dev/null | awk -v holder="pid=$pid," 'index($0, holder) { print $4 }'
 }
 
 # Prints the group id of Traefik's process, as the host sees it. An entrypoint script may have switched from the container's user.

@@ -2,7 +2,8 @@
 # `outrider node add`. Each step does only what is not done yet. Sourced by node.sh.
 
 # The keys of node.env that a new node takes from this one.
-INHERITED=(DOMAIN ACME_EMAIL ACME_CA OUTRIDER_BUILD OUTRIDER_IMAGE LOKI_URL TRAEFIK_READ_TIMEOUT CERTIFICATES DISCOVERY REGISTRY DNS)
+INHERITED=(DOMAIN ACME_EMAIL ACME_CA OUTRIDER_BUILD OUTRIDER_IMAGE LOKI_URL TRAEFIK_READ_TIMEOUT CERTIFICATES DISCOVERY REGISTRY DNS
+    ENTRY_POINTS ADDRESS_GUARD)
 declare -A NEW=()
 
 # Decides the new node's settings. An option wins over the host's node.env, which wins over the values detected on the host.

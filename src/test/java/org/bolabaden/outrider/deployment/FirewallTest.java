@@ -193,6 +193,28 @@ class FirewallTest {
         }
     }
 
+    @Test
+    void aClosedPublicPortIsNotedUnlessTheOwnerHasChosenItsClients() {
+        try {
+            host.sh("""
+                    echo '# Port 443 is public.' >>/run/node/haproxy/conf.d/outrider.cfg
+                    iptables -A INPUT -d 10.99.0.11 -p tcp -j REJECT
+                    """);
+            String noted = notedPorts();
+            assertThat(noted).startsWith("443\t").endsWith("\tpublic\n");
+
+            host.sh(noted.replaceFirst(".*\tsudo (.*), and save.*", "$1"));
+            assertThat(refusedPorts()).containsExactly("80");
+            assertThat(notedPorts()).isEmpty();
+
+            host.sh("iptables -R INPUT 1 -s 192.0.2.7 -p tcp --dport 443 -j ACCEPT");
+            assertThat(notedPorts()).isEmpty();
+        } finally {
+            host.sh("sed -i '/is public/d' /run/node/haproxy/conf.d/outrider.cfg");
+            removeFirewalls();
+        }
+    }
+
     /** Also removes the rules that ufw has saved, which it would load again for the next test. */
     private static void removeFirewalls() {
         host.sh("""

@@ -40,6 +40,28 @@ class ListenersTest {
         }
     }
 
+    @Test
+    void aListenerThatStartedWithoutReusePortGetsASuccessor() {
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root, as bootstrap.sh does");
+        Bootstrapped.Ended ended = Bootstrapped.script(
+                List.of("unshare", "--net", "--pid", "--mount-proc", "--kill-child", "bash", "-euc", """
+                . helm-free-deploy/lib/listeners.sh
+                await_listeners() { until [ $(ss -Hltn | wc -l) = $1 ]; do kill -0 $!; sleep 0.05; done; }
+                ip link set lo up
+                socat -U TCP-LISTEN:2222,fork SYSTEM:'echo old' &
+                await_listeners 1
+                share_listeners $!
+                socat -U TCP-LISTEN:2222,fork,reuseport SYSTEM:'echo new' &
+                await_listeners 2
+                prefer_listener 0 $! 2222
+                cat </dev/tcp/127.0.0.1/2222
+                prefer_listener 1 $! 2222
+                cat </dev/tcp/127.0.0.1/2222
+                """), Map.of());
+
+        assertThat(ended).isEqualTo(new Bootstrapped.Ended(0, "old\nnew\n"));
+    }
+
     private static ServerSocketChannel listener(int port) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open();
         listener.setOption(StandardSocketOptions.SO_REUSEPORT, true);

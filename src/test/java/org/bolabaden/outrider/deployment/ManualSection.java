@@ -47,7 +47,6 @@ public enum ManualSection {
     ONE_NODE_LEFT("docs/troubleshooting.md", "Only one node is left", "sh sh"),
     PASSWORD("docs/security.md", "Basic auth", "yaml console"),
     LOGIN_SERVER("docs/security.md", "Forward auth", "yaml yaml console"),
-    CONTAINER_FIREWALL("docs/security.md", "Prevent IP spoofing", "sh sh"),
     SIDECAR_FOLDER("docs/own-proxies.md", "The sidecar's folder", "console sh"),
     OWN_TRAEFIK_FIRST("docs/own-proxies.md", "Set up the first host", "sh"),
     OWN_TRAEFIK_OTHERS("docs/own-proxies.md", "Add the other hosts", "sh text"),

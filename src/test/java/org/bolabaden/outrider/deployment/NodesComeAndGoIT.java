@@ -20,6 +20,8 @@ class NodesComeAndGoIT {
             docker images --format '{{.Repository}}' | grep ^outrider || true
             find /etc/bolabaden /var/lib/bolabaden -name 'kept-*' -prune -o ! -type d -print 2>/dev/null || true
             find /usr/local/bin /etc/sysctl.d -name '*outrider*'
+            find /etc/systemd -name 'outrider-guard*'
+            nft list tables | grep outrider || true
             """;
 
     @Test
@@ -32,6 +34,7 @@ class NodesComeAndGoIT {
             aNodeOfTheReleaseIsUpgraded(first);
             aHostBehindAFirewallIsRefused(first, second);
             aHostJoins(first, second);
+            anOlderFleetGetsTheFirewallRulesInOneStep(first, second);
             anInterruptedAddIsFinishedByTheNext(first, second, third);
             aLivingNodeIsRemovedAndUninstalled(first, second, third);
             aDeadNodeIsForgotten(first, third);
@@ -92,6 +95,17 @@ class NodesComeAndGoIT {
         assertWatched("10.99.0.12", second, first);
     }
 
+    private static void anOlderFleetGetsTheFirewallRulesInOneStep(Host first, Host second) {
+        assertThat(first.sh("nft list tables") + second.sh("nft list tables")).doesNotContain("outrider");
+        String step = "/var/lib/bolabaden/bundle/helm-free-deploy/guard-addresses.sh";
+        assertThat(first.sh("outrider lint")).contains(step);
+
+        assertThat(first.sh(step)).contains("node1.example.org has the rules", "node2.example.org has the rules");
+
+        assertThat(second.tries("nft flush ruleset; outrider status").said())
+                .contains("address-guard.nft are not loaded");
+    }
+
     private static void assertWatched(String address, Host host, Host first) {
         assertThat(first.sh("cd /etc/bolabaden; cat prometheus/outrider-targets.yml loki/loki.yaml"))
                 .contains(address + ":9180", "http_listen_address: \"10.99.0.11\"");
@@ -115,6 +129,9 @@ class NodesComeAndGoIT {
 
         assertThat(first.sh(ADD_THIRD)).contains("node3.example.org is a node, one of 3");
         assertKnown("10.99.0.13", first, second, third);
+        assertThat(List.of(first, second, third))
+                .allSatisfy(host -> assertThat(host.sh("nft list table inet outrider_guard"))
+                        .contains("10.99.0.13"));
         assertWatched("10.99.0.13", third, first);
     }
 

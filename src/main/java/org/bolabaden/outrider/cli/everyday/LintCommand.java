@@ -159,6 +159,7 @@ public final class LintCommand extends JsonCommand {
                 .orElse(List.of()));
         warn(OpenToOthers.lines(where, files, settings, registry));
         warn(OpenSentinels.lines(registry));
+        warn(OpenTcpPorts.lines(settings, registry));
         warn(SecretAdvice.lines(settings, registry));
         warn(files.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"

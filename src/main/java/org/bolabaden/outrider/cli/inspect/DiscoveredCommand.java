@@ -101,11 +101,12 @@ public final class DiscoveredCommand extends JsonCommand {
         for (DiscoveredJson.Port port : ports) {
             terminal.out()
                     .printf(
-                            "%s  from %s by %s%s%n",
+                            "%s  from %s by %s%s%s%n",
                             terminal.strong("%-36s".formatted(port.service())),
                             port.nodes().isEmpty() ? "no node" : String.join(", ", port.nodes()),
                             port.labelled() ? "outrider.tcp" : "services.yaml",
-                            port.copies().map(word -> ", " + word).orElse(""));
+                            port.copies().map(word -> ", " + word).orElse(""),
+                            port.publicPort() ? ", public at port " + port.port() : "");
             ContainerAccessText.print(terminal, port.fromContainers());
         }
     }

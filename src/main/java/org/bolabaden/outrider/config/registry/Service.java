@@ -107,6 +107,16 @@ public record Service(
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
     public static Service ofContainers(
             ServiceName name, Section section, OptionalInt port, List<Backend> backends, Copies copies) {
+        return ofContainers(name, section, port, backends, copies, false);
+    }
+
+    public static Service ofContainers(
+            ServiceName name,
+            Section section,
+            OptionalInt port,
+            List<Backend> backends,
+            Copies copies,
+            boolean publicPort) {
         return new Service(
                 name,
                 section,
@@ -122,7 +132,7 @@ public record Service(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Site.PLAIN,
+                Site.PLAIN.withPublicPort(publicPort),
                 copies,
                 Optional.empty(),
                 false,
@@ -266,6 +276,11 @@ public record Service(
                 chosen,
                 namesBalance,
                 standbys);
+    }
+
+    /** Returns true if every node accepts the service's port at all its addresses. */
+    public boolean hasPublicPort() {
+        return site.entrance().publicPort();
     }
 
     /** Returns true if at most one backend may have sessions, so that those of all others are cut. */

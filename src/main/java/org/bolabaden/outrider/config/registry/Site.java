@@ -34,7 +34,7 @@ public record Site(
             new Reach(List.of(), List.of()),
             new Access(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
             new Changes(false, Map.of(), Map.of(), false, Map.of()),
-            new Entrance(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of()),
+            new Entrance(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of(), false),
             false,
             Optional.empty(),
             Optional.empty(),
@@ -99,13 +99,23 @@ public record Site(
      * @param plain whether plain HTTP is served instead of being redirected to HTTPS
      * @param certificate the certificate with which HAProxy terminates the TLS of a tcp service
      * @param proxies the CIDR ranges whose connections begin with a PROXY protocol header
+     * @param publicPort whether HAProxy binds the port of a tcp service at all addresses, whatever {@code haproxy.tcp_bind} says
      */
     public record Entrance(
             Optional<String> resolver,
             Optional<String> options,
             boolean plain,
             Optional<Path> certificate,
-            List<String> proxies) {}
+            List<String> proxies,
+            boolean publicPort) {}
+
+    public Site withPublicPort(boolean open) {
+        Entrance changed = new Entrance(
+                entrance.resolver, entrance.options, entrance.plain, entrance.certificate, entrance.proxies, open);
+        return changed.equals(entrance)
+                ? this
+                : new Site(reach, access, changes, changed, sticky, timeout, maxSessions, errorPages);
+    }
 
     /** Returns whether the service may restrict access, by address, login or TLS options. */
     public boolean isGuarded() {

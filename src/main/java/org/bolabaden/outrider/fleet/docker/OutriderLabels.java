@@ -32,6 +32,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * <ul>
  *   <li>{@code outrider.tcp=6379}: clients reach its port 6379 at that port of every node; {@code 16379:6379} at
  *       another one
+ *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
  *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link Copies}, for all that the container serves
  *   <li>{@code outrider.check=/health}, or {@code off}: see {@link CheckLabels}
@@ -42,13 +43,13 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  */
 public final class OutriderLabels {
     private static final String TCP = "outrider.tcp";
+    private static final String PUBLIC_TCP = "outrider.tcp.public";
     private static final String HTTP = "outrider.http";
     private static final String COPIES = "outrider.copies";
     private static final String CHECK = "outrider.check";
     private static final String ENABLE = "outrider.enable";
     private static final String PROJECT = "com.docker.compose.project";
-    private static final Pattern PORTS = Pattern.compile("(?:([0-9]{1,5}):)?([0-9]{1,5})");
-    private static final Pattern ASKING = Pattern.compile("(?!outrider\\.)([^.]+)\\.(tcp|http)");
+    private static final Pattern ASKING = Pattern.compile("(?!outrider\\.)([^.]+)\\.(tcp|tcp\\.public|http)");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9.-]+)(?::([0-9]{1,5}))?");
 
     private final List<PublishedService> offers = new ArrayList<>();
@@ -67,7 +68,8 @@ public final class OutriderLabels {
                 routersOf(container).forEach(name -> labels.routers.merge(name, said, Copies::stricter));
             }
             if (!said.staysAtHome() && !container.isOneOff()) {
-                container.label(TCP).ifPresent(value -> labels.tcp(container, value));
+                container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
+                container.label(PUBLIC_TCP).ifPresent(value -> labels.tcp(container, PUBLIC_TCP, value));
                 container.label(HTTP).ifPresent(value -> labels.http(container, value));
                 container.labels().forEach((label, value) -> labels.nameIfMisspelt(container, label, value));
             }
@@ -104,7 +106,7 @@ public final class OutriderLabels {
                                 container.name(),
                                 label,
                                 "Outrider does not understand this label, so no other node serves the container; expected outrider.tcp,"
-                                        + " outrider.http, outrider.check with a path or off, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
+                                        + " outrider.tcp.public, outrider.http, outrider.check with a path or off, outrider.enable with true or false, or outrider.copies with pool, one-at-a-time, single or this-node-only")));
         return unknown.isEmpty();
     }
 
@@ -120,6 +122,7 @@ public final class OutriderLabels {
     private static boolean isUnderstood(String label, String value) {
         return !label.startsWith("outrider.")
                 || label.equals(TCP)
+                || label.equals(PUBLIC_TCP)
                 || label.equals(HTTP)
                 || (label.equals(CHECK) && CheckLabels.isValid(value))
                 || (label.equals(COPIES) && Copies.of(value).isPresent())
@@ -150,11 +153,8 @@ public final class OutriderLabels {
                 .map(value -> HOST.matcher(value.strip()))
                 .filter(Matcher::matches)
                 .map(host -> site(host.group(1), 0));
-        Stream<PublishedService> ports = container.label(TCP).stream()
-                .flatMap(value -> Stream.of(value.split(",", -1))
-                        .map(one -> PORTS.matcher(one.strip()))
-                        .filter(Matcher::matches)
-                        .map(one -> atPort(container, value, one, 0)));
+        Stream<PublishedService> ports = Stream.of(TCP, PUBLIC_TCP)
+                .flatMap(label -> portsOf(container, label).map(one -> atPort(container, label, one, 0)));
         boolean withheld = container.label(ENABLE).orElse("").equalsIgnoreCase("false")
                 || copies(container).staysAtHome();
         return Stream.concat(
@@ -193,16 +193,25 @@ public final class OutriderLabels {
         return new PublishedService(Section.HTTP, host.toLowerCase(Locale.ROOT), 0, published, Optional.empty());
     }
 
-    private static PublishedService atPort(Container container, String value, Matcher ports, int published) {
-        int inside = Integer.parseInt(ports.group(2));
+    /** A port that both labels name is one service, which keeps the name that {@code outrider.tcp} gives it. */
+    private static Stream<LabelledPort> portsOf(Container container, String label) {
+        return LabelledPort.of(container, label).stream()
+                .filter(port ->
+                        label.equals(TCP) || !LabelledPort.of(container, TCP).contains(port));
+    }
+
+    private static PublishedService atPort(Container container, String label, LabelledPort port, int published) {
+        boolean numbered = container.label(label).orElse("").contains(",")
+                || (label.equals(PUBLIC_TCP) && container.label(TCP).isPresent());
         return new PublishedService(
-                Section.TCP,
-                PublishedService.asName(value.indexOf(',') < 0 ? container.name() : container.name() + "-" + inside),
-                ports.group(1) == null ? inside : Integer.parseInt(ports.group(1)),
-                published,
-                Optional.empty(),
-                Optional.of(container.label(PROJECT).orElse("")),
-                Instant.EPOCH);
+                        Section.TCP,
+                        PublishedService.asName(numbered ? container.name() + "-" + port.inside() : container.name()),
+                        port.clients(),
+                        published,
+                        Optional.empty(),
+                        Optional.of(container.label(PROJECT).orElse("")),
+                        Instant.EPOCH)
+                .withPublicPort(LabelledPort.of(container, PUBLIC_TCP).contains(port));
     }
 
     /** The name that Traefik gives the router of a container without labels for one. */
@@ -212,26 +221,26 @@ public final class OutriderLabels {
         return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelAdapter.PROVIDER;
     }
 
-    private void tcp(Container container, String value) {
+    private void tcp(Container container, String label, String value) {
         for (String one : value.split(",", -1)) {
-            Matcher ports = PORTS.matcher(one.strip());
-            if (!ports.matches()) {
+            if (LabelledPort.parse(one).isEmpty()) {
                 refuse(
                         container,
-                        TCP,
+                        label,
                         value,
                         "expected a port such as 6379, or 16379:6379 for another one of the nodes");
-                continue;
             }
-            int inside = Integer.parseInt(ports.group(2));
-            int clients = ports.group(1) == null ? inside : Integer.parseInt(ports.group(1));
+        }
+        for (LabelledPort port : portsOf(container, label).toList()) {
+            int inside = port.inside();
+            int clients = port.clients();
             Optional<Port> published = published(container, inside);
             if (published.isEmpty()) {
-                refusePort(container, TCP, value, inside, unpublished(inside));
+                refusePort(container, label, value, inside, unpublished(inside));
             } else if (published.get().published() == clients) {
                 refusePort(
                         container,
-                        TCP,
+                        label,
                         value,
                         inside,
                         "HAProxy listens at port " + clients
@@ -240,9 +249,9 @@ public final class OutriderLabels {
             } else {
                 offer(
                         container,
-                        TCP,
+                        label,
                         value,
-                        atPort(container, value, ports, published.get().published()));
+                        atPort(container, label, port, published.get().published()));
             }
         }
     }

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *     {@code http}, where the host name says which containers belong together, and for a release that reports none
  * @param since when its node first saw it; the epoch from a release that does not report it
  * @param copies what its labels say about copies on other nodes
+ * @param publicPort whether its label asks for the port at the nodes' public addresses too
  * @param unknownKeys the keys from another node's release that this release does not know; if there are any, the
  *     container is not served
  */
@@ -33,6 +34,7 @@ public record PublishedService(
         Optional<String> project,
         Instant since,
         Copies copies,
+        boolean publicPort,
         List<String> unknownKeys) {
     private static final int HIGHEST_PORT = 65_535;
     private static final int LONGEST_PROJECT = 200;
@@ -51,7 +53,7 @@ public record PublishedService(
             Optional<Instant> gone,
             Optional<String> project,
             Instant since) {
-        this(section, name, port, published, gone, project, since, Copies.UNSAID, List.of());
+        this(section, name, port, published, gone, project, since, Copies.UNSAID, false, List.of());
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
@@ -115,16 +117,31 @@ public record PublishedService(
     }
 
     public PublishedService since(Instant when) {
-        return new PublishedService(section, name, port, published, gone, project, when, copies, unknownKeys);
+        return new PublishedService(
+                section, name, port, published, gone, project, when, copies, publicPort, unknownKeys);
     }
 
     PublishedService with(Copies said) {
-        return new PublishedService(section, name, port, published, gone, project, since, said, unknownKeys);
+        return new PublishedService(
+                section, name, port, published, gone, project, since, said, publicPort, unknownKeys);
+    }
+
+    PublishedService withPublicPort(boolean open) {
+        return new PublishedService(section, name, port, published, gone, project, since, copies, open, unknownKeys);
     }
 
     public PublishedService gone(Instant when) {
         return new PublishedService(
-                section, name, port, published, gone.or(() -> Optional.of(when)), project, since, copies, unknownKeys);
+                section,
+                name,
+                port,
+                published,
+                gone.or(() -> Optional.of(when)),
+                project,
+                since,
+                copies,
+                publicPort,
+                unknownKeys);
     }
 
     /** Returns the port or the host that the container asks for. */

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
- * The ports of tcp services that this host's firewall closes for its own containers.
+ * The ports of tcp services that this host's firewall closes for its own containers, or for the clients of a public port.
  *
  * <p>No check finds these, because the host's own connections pass the firewall by another rule, and only root may read the rules. So the
  * installer's {@code check-firewall.sh} reads them, and writes one line for each closed port into the configuration directory. The line
- * has the port, the reason and the command that opens the port, separated by tabs.
+ * has the port, the reason and the command that opens the port, separated by tabs. That of a public port has a fourth field.
  */
 final class ClosedPorts {
     static final String FILE = "closed-ports";
@@ -35,12 +35,13 @@ final class ClosedPorts {
         }
         return lines(configuration.resolve(FILE))
                 .map(line -> List.of(line.split("\t", -1)))
-                .filter(fields -> fields.size() == 3)
+                .filter(fields -> fields.size() >= 3)
                 .flatMap(fields -> services.stream()
+                        .filter(service -> fields.size() == 3 || service.hasPublicPort())
                         .filter(service -> service.port().isPresent()
                                 && fields.getFirst()
                                         .equals(Integer.toString(service.port().getAsInt())))
-                        .map(service -> cause(service.name().value(), fields.get(1), fields.get(2), now)))
+                        .map(service -> cause(service.name().value(), fields, now)))
                 .toList();
     }
 
@@ -55,13 +56,15 @@ final class ClosedPorts {
         }
     }
 
-    private static Cause cause(String service, String why, String remedy, Instant now) {
+    private static Cause cause(String service, List<String> fields, Instant now) {
         return Cause.ofService(
                 CauseKind.CLOSED_PORT,
                 service,
-                "this node's containers cannot reach " + service,
-                PrintableText.line(why, LONGEST_TEXT),
-                "Open the port: " + PrintableText.line(remedy, LONGEST_TEXT)
+                fields.size() > 3
+                        ? "clients cannot reach " + service + " at this node"
+                        : "this node's containers cannot reach " + service,
+                PrintableText.line(fields.get(1), LONGEST_TEXT),
+                "Open the port: " + PrintableText.line(fields.get(2), LONGEST_TEXT)
                         + ". Then 'sudo outrider status' reads the firewall again.",
                 now);
     }

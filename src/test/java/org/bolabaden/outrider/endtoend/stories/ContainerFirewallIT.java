@@ -2,20 +2,17 @@ package org.bolabaden.outrider.endtoend.stories;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
-import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.endtoend.rig.Commands;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
@@ -29,13 +26,11 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A container in alder's bridge network has alder's address at birch. The rules of docs/security.md keep it from speaking as a node. */
+/** A container in alder's bridge network has alder's address at birch. The installer's rules keep it from speaking as a node. */
 @GuardsOrWrites
 class ContainerFirewallIT {
     private static final String BOX = "box";
@@ -83,12 +78,10 @@ class ContainerFirewallIT {
                 iptables -A FORWARD -i br-box -j ACCEPT
                 iptables -A FORWARD -o br-box -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT
                 """);
+        on(
+                birch.name(),
+                "ip link add br-default type bridge; ip link set br-default up; ip route replace 172.17.0.0/16 dev br-default");
         container = new NamespaceSockets(network.file(BOX));
-    }
-
-    @AfterEach
-    void removeTheRule() {
-        on(alder.name(), "iptables -F DOCKER-USER; nft add table inet outrider; nft delete table inet outrider");
     }
 
     @AfterAll
@@ -104,16 +97,6 @@ class ContainerFirewallIT {
     private static void on(String host, String script) {
         Pki.Programs.Ended ended = Commands.on(fleet, host, List.of("sh", "-ec", script));
         assertThat(ended.exit()).as(ended.text()).isZero();
-    }
-
-    /** The page's command for that program, with the addresses of the test's nodes. */
-    private static String ruleOfTheManual(String program) throws IOException {
-        return ManualSection.CONTAINER_FIREWALL.blocks("sh").stream()
-                .filter(rule -> rule.startsWith("sudo " + program))
-                .findFirst()
-                .orElseThrow()
-                .substring("sudo ".length())
-                .replace("10.8.0.", "10.99.0.1");
     }
 
     /** The first line of the answer to the container, which claims the office's address in a PROXY line. */
@@ -140,22 +123,25 @@ class ContainerFirewallIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"iptables", "nft"})
-    void theRuleEndsTheContainersClaimAndNothingElse(String program) throws IOException {
+    @Test
+    void theRulesEndTheContainersClaimAndNothingElse() throws IOException {
         fleet.visitor(Source.STRANGER).awaitStatus(403, birch, Sites.url("tools"));
         Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
         eventually(() -> assertThat(claimAt(birch.privateAddress())).contains(" 200"));
         assertThat(headerClaimAt(birch.privateAddress())).startsWith(OFFICE);
 
-        on(alder.name(), ruleOfTheManual(program));
+        fleet.nodes()
+                .forEach(node ->
+                        on(node.name(), "nft -f " + node.directory().resolve("etc/bolabaden/address-guard.nft")));
 
-        assertThatThrownBy(() -> claimAt(birch.privateAddress())).isInstanceOf(ConnectException.class);
+        assertThat(claimAt(birch.privateAddress())).contains(" 403");
+        assertThat(headerClaimAt(birch.privateAddress())).isEqualTo("172.17.0.254");
         assertThat(claimAt(birch.publicAddress())).contains(" 403");
         assertThat(headerClaimAt(birch.publicAddress())).isEqualTo(alder.publicAddress());
         assertThat(claimAt(alder.privateAddress())).contains(" 403");
         try (Visitor inside = new Visitor(container, ADDRESS)) {
             Visit shop = Visit.of(Sites.url("shop"));
+            assertThat(inside.askAt(birch.privateAddress(), shop).container()).isEqualTo("shop");
             assertThat(inside.askAt(birch.publicAddress(), shop).container()).isEqualTo("shop");
             assertThat(inside.askAt(alder.publicAddress(), shop).container()).isEqualTo("shop");
             assertThat(inside.ask(

@@ -188,6 +188,41 @@ class ServiceByNameIT {
 
     @Test
     @Order(7)
+    void aLabelOrAKeyMakesOnePortPublicUntilItIsRemoved() {
+        String services =
+                "tcp: {mail: {port: 2525, public: %2$s, backends: ['alder:%1$d']}, git: {port: 2222, public: %2$s, backends: ['alder:%1$d']}, cache: {port: 6379, backends: ['alder:%1$d']}}";
+        other.serveContainers(new InetSocketAddress("127.0.0.1", 2525));
+
+        fleet.services(services.formatted(PUBLISHED, true));
+        owner.docker()
+                .run(new Container("mqtt", "172.18.9.2", Map.of("outrider.tcp.public", "8883:" + EchoApplication.PORT))
+                        .publishedAt(PUBLISHED));
+
+        for (String address : List.of(owner.publicAddress(), other.publicAddress(), "[::1]")) {
+            Reports.eventually(() -> assertThat(List.of(answerAt(address, 2222), answerAt(address, 8883)))
+                    .containsOnly("200"));
+            assertThat(List.of(answerAt(address, 5432), answerAt(address, 6379)))
+                    .containsOnly("000");
+        }
+        awaitCause("mail is not served on this node");
+        assertThat(other.outrider().run("discovered").text()).contains("public at port 8883");
+        assertThat(other.directory().resolve("etc/bolabaden/haproxy/conf.d/outrider.cfg"))
+                .content()
+                .as("what check-firewall.sh reads")
+                .contains("\n# Port 8883 is public.\n");
+        other.write(
+                "etc/bolabaden/closed-ports", "8883\tthis host's firewall closes it\tsudo ufw allow 8883\tpublic\n");
+        awaitCause("clients cannot reach mqtt at this node");
+
+        fleet.services(services.formatted(PUBLISHED, false));
+
+        Reports.eventually(
+                () -> assertThat(answerAt(other.publicAddress(), 2222)).isEqualTo("000"));
+        awaitAnswer(2222);
+    }
+
+    @Test
+    @Order(8)
     void theServicesAnswerWithoutAnyOutrider() {
         fleet.nodes().forEach(node -> node.outrider().kill());
 

@@ -54,7 +54,8 @@ public final class BindCheck implements OutputCheck {
                             + (first.equals(output) ? "earlier in this file" : "also in " + first)
                             + "; give one of them another port or address");
                 } else if (sameNetwork && !known.contains(bind)) {
-                    trials.fault(bind).ifPresent(fault -> problems.add(output + ": bind " + bind + ": " + fault));
+                    trials.fault(bind, known)
+                            .ifPresent(fault -> problems.add(output + ": bind " + bind + ": " + fault));
                 }
             }
         }

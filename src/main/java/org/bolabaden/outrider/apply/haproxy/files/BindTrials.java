@@ -2,6 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.files;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -10,9 +11,12 @@ import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.process.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,35 @@ final class BindTrials {
     static final String HELD = "the port is in use by another program";
 
     private @Nullable Set<Integer> ipv6Listeners;
+
+    /**
+     * Returns why a HAProxy that has those binds could not bind the address. A HAProxy of another user blocks a trial with its own listener,
+     * as when a port becomes public or private. The kernel's list of listeners decides then.
+     */
+    Optional<String> fault(BindAddress bind, Set<BindAddress> haproxyBinds) {
+        if (haproxyBinds.contains(bind)) {
+            return Optional.empty();
+        }
+        List<BindAddress> own = haproxyBinds.stream().filter(bind::overlaps).toList();
+        return fault(bind)
+                .filter(fault -> own.isEmpty()
+                        || !fault.startsWith(HELD)
+                        || (!bind.isSpecific() && hasOtherListener(bind, own)));
+    }
+
+    private static boolean hasOtherListener(BindAddress bind, List<BindAddress> own) {
+        List<InetAddress> known = own.stream()
+                .flatMap(one -> HostName.literal(one.host()).stream())
+                .toList();
+        try {
+            return SocketOwners.read(bind.port())
+                    .isListening(at -> (at instanceof Inet6Address) == bind.ipv6()
+                            && !at.isAnyLocalAddress()
+                            && !known.contains(at));
+        } catch (IOException untold) {
+            return false;
+        }
+    }
 
     /** Returns why HAProxy could not bind the address. It is empty if HAProxy could, or if this process cannot tell. */
     Optional<String> fault(BindAddress bind) {

@@ -84,9 +84,7 @@ final class HeldPorts {
             ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, BindTrials trials) {
         return haproxy.tcpBinds(service.port()).stream()
                 .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
-                // A HAProxy of another user blocks a trial with its own listener.
-                .filter(bind -> haproxyBinds.stream().noneMatch(bind::overlaps))
-                .map(trials::fault)
+                .map(bind -> trials.fault(bind, haproxyBinds))
                 .flatMap(Optional::stream)
                 .anyMatch(fault -> fault.startsWith(BindTrials.HELD));
     }

@@ -90,10 +90,12 @@ public final class RenderingContext {
                         haproxy.httpBind(), haproxy.certificate().isEmpty() ? "" : haproxy.httpsBind())
                 .filter(bind -> bind.startsWith(":") && !input.equals("builtin:haproxy-tcp"))
                 .map(bind -> bind.substring(1));
-        IntStream tcp = haproxy.tcpBind().isEmpty() && !input.equals("builtin:haproxy-http")
+        IntStream tcp = !input.equals("builtin:haproxy-http")
                 ? model.tcp().stream()
                         .filter(service -> service.notBound().isEmpty())
                         .mapToInt(ServiceModel::port)
+                        .filter(port -> haproxy.tcpBind().isEmpty()
+                                || haproxy.publicPorts().contains(port))
                 : IntStream.empty();
         return IntStream.concat(http.mapToInt(Integer::parseInt), tcp)
                 .boxed()

@@ -17,8 +17,9 @@ record EdgeEntryPoint(String entryPoint, boolean tls) {
     static Optional<EdgeEntryPoint> of(EdgeScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
         boolean secure = scheme == EdgeScheme.HTTPS;
         Optional<String> usual = here.isKnown() ? Optional.empty() : Optional.of(secure ? "websecure" : "web");
-        return here.of(scheme)
-                .or(secure ? settings::httpsEntryPoint : settings::httpEntryPoint)
+        // The settings come first: after a restart, the stored name may be one that Traefik no longer has.
+        return (secure ? settings.httpsEntryPoint() : settings.httpEntryPoint())
+                .or(() -> here.of(scheme))
                 .or(() -> usual)
                 .map(name -> new EdgeEntryPoint(name, secure && !here.certified()));
     }

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param httpsBind the bind of HTTPS
  * @param certificate the certificate of HTTPS: a file or a directory; without it there is no HTTPS
  * @param tcpAddresses the addresses to bind tcp services on, {@code *} for all of IPv4; one empty text for all addresses
+ * @param publicPorts the ports of tcp services that are bound on all addresses instead, in ascending order
  * @param log where the access log goes, as {@code log} takes it: {@code stdout format raw}, {@code /dev/log}
  * @param ipv6 where IPv6 is bound besides IPv4
  * @param kept the parts of the user's own configuration that are kept
@@ -34,6 +35,7 @@ public record HaproxyModel(
         String httpsBind,
         String certificate,
         List<String> tcpAddresses,
+        List<Integer> publicPorts,
         String log,
         Ipv6Model ipv6,
         KeptModel kept,
@@ -56,6 +58,7 @@ public record HaproxyModel(
                 httpsBind,
                 certificate,
                 tcpAddresses,
+                publicPorts,
                 log,
                 found,
                 users,
@@ -83,7 +86,8 @@ public record HaproxyModel(
 
     /** The addresses for a tcp service with that port, one for each {@code bind} line. */
     public List<String> tcpBinds(int port) {
-        return tcpAddresses.stream()
+        List<String> addresses = publicPorts.contains(port) ? List.of("") : tcpAddresses;
+        return addresses.stream()
                 .flatMap(address -> ipv6.binds(address + ":" + port).stream())
                 .toList();
     }

@@ -2,11 +2,13 @@ package org.bolabaden.outrider.apply.render.model;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Makes the {@link HaproxyModel} and the {@link TraefikModel} of this node's settings. */
@@ -16,7 +18,7 @@ final class ProxyModels {
 
     private ProxyModels() {}
 
-    static HaproxyModel haproxy(NodeSettings settings, boolean global) {
+    static HaproxyModel haproxy(NodeSettings settings, Plan plan, boolean global) {
         NodeSettings.Haproxy haproxy = settings.haproxy();
         Optional<String> ofFleet = CertificatePlaces.haproxyDirectory(settings).map(Object::toString);
         return new HaproxyModel(
@@ -27,6 +29,7 @@ final class ProxyModels {
                 haproxy.httpsBind(),
                 haproxy.certificate().map(Object::toString).or(() -> ofFleet).orElse(""),
                 haproxy.tcpBind().beforePort(),
+                publicPorts(plan),
                 haproxy.log().map(ProxyModels::logTarget).orElse(""),
                 Ipv6Model.NONE,
                 KeptModel.NOTHING,
@@ -37,6 +40,17 @@ final class ProxyModels {
                 CertificateSettings.challengeListener(settings)
                         .map(Endpoint::toString)
                         .orElse(""));
+    }
+
+    private static List<Integer> publicPorts(Plan plan) {
+        return plan.services().values().stream()
+                .map(ServicePlan::service)
+                .filter(Service::hasPublicPort)
+                .flatMapToInt(service -> service.port().stream())
+                .distinct()
+                .sorted()
+                .boxed()
+                .toList();
     }
 
     /**

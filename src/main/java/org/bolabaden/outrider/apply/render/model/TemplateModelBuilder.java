@@ -183,7 +183,7 @@ public final class TemplateModelBuilder {
                 version,
                 registryVersion,
                 settings.node().value(),
-                ProxyModels.haproxy(settings, global),
+                ProxyModels.haproxy(settings, plan, global),
                 ProxyModels.traefik(settings, routers, plan),
                 http,
                 tcp,

@@ -29,6 +29,10 @@ public record TcpAddresses(List<String> written) {
         return written.isEmpty() ? List.of("") : written;
     }
 
+    public List<InetAddress> addresses() {
+        return written.stream().map(TcpAddresses::parse).toList();
+    }
+
     /** Returns true if HAProxy takes the connections to that address, or to a part of it if it is a wildcard. */
     public boolean overlaps(InetAddress address) {
         return written.isEmpty()

@@ -44,6 +44,9 @@ public record ContainerServices(
             if (service.copies().isSaid()) {
                 mark.append(service.copies());
             }
+            if (service.hasPublicPort()) {
+                mark.append("public");
+            }
         });
         return mark.isEmpty()
                 ? registry
@@ -62,7 +65,8 @@ public record ContainerServices(
                 first.section(),
                 first.port() == 0 ? OptionalInt.empty() : OptionalInt.of(first.port()),
                 backends,
-                pool.copies());
+                pool.copies(),
+                isPublic(pool, contest));
         if (backends.isEmpty()) {
             service = service.with(pool.copies(), Optional.of(Turn.none("no container of it runs")), backends);
         }
@@ -71,6 +75,14 @@ public record ContainerServices(
                 : service.withPortConflicts(pool.members().stream()
                         .map(member -> backend(name, member).id())
                         .toList());
+    }
+
+    /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
+    private static boolean isPublic(ContainerPool pool, ContainerContest contest) {
+        List<ContainerPool.Member> admitted =
+                pool.members().stream().filter(contest::admits).toList();
+        return !admitted.isEmpty()
+                && admitted.stream().allMatch(member -> member.offer().publicPort());
     }
 
     /** A container that is gone has no backend, since any other program may listen at its address by now. */

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.files.JsonKeys;
 public final class PublishedServicesJson {
     private static final int MOST = 10_000;
     private static final Set<String> KEYS =
-            Set.of("section", "name", "port", "published", "since", "project", "gone", "copies");
+            Set.of("section", "name", "port", "published", "since", "project", "gone", "copies", "public");
 
     private PublishedServicesJson() {}
 
@@ -39,6 +39,9 @@ public final class PublishedServicesJson {
             // turns.
             if (service.copies().isSaid()) {
                 one.put("copies", service.copies().word());
+            }
+            if (service.publicPort()) {
+                one.put("public", true);
             }
         });
     }
@@ -67,6 +70,7 @@ public final class PublishedServicesJson {
                             Optional.ofNullable(one.path("project").textValue()),
                             one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
                             Copies.reported(one.path("copies").asText()),
+                            one.path("public").booleanValue(),
                             JsonKeys.beyond(one, KEYS)))
                     .filter(PublishedService::canBe);
         } catch (DateTimeException nonsense) {

@@ -61,10 +61,12 @@ public final class DiscoveredJson {
      * @param labelled true if it comes from the label {@code outrider.tcp}, and false if from services.yaml
      * @param nodes the nodes of its backends; with {@code one-at-a-time}, in the order in which they take over
      * @param copies {@code pool} or {@code one-at-a-time}, if labels say so
+     * @param publicPort true if its label or key opens the port at all addresses
      */
     public record Port(
             String service,
             int port,
+            boolean publicPort,
             boolean labelled,
             List<String> nodes,
             Optional<String> copies,
@@ -204,6 +206,7 @@ public final class DiscoveredJson {
                         .map(access -> new Port(
                                 service.name().value(),
                                 service.port().orElseThrow(),
+                                service.hasPublicPort(),
                                 stages.registry()
                                         .running()
                                         .registry()

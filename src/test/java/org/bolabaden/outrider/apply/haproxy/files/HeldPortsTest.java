@@ -111,6 +111,7 @@ class HeldPortsTest {
                 ":443",
                 "",
                 List.of("127.0.0.1"),
+                List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
                 KeptModel.NOTHING,

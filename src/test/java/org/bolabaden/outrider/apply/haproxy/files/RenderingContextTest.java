@@ -104,6 +104,7 @@ class RenderingContextTest {
                 ":443",
                 "",
                 List.of("*"),
+                List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
                 KeptModel.NOTHING,

@@ -40,6 +40,7 @@ class RendererTest {
                     ":443",
                     "",
                     List.of("*"),
+                    List.of(),
                     "",
                     new Ipv6Model(false, Set.of()),
                     KeptModel.NOTHING,

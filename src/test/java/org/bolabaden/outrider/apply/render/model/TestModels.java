@@ -41,6 +41,7 @@ public final class TestModels {
                         ":443",
                         "",
                         List.of("*"),
+                        List.of(),
                         "",
                         new Ipv6Model(false, Set.of()),
                         KeptModel.NOTHING,

@@ -34,6 +34,7 @@ class SiteMistakesTest {
             http: {a.org: {tls: {verify: false, ca: ca.pem}, B}}                    | expected one of the two
             tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, sni: [A.org], B}}     | duplicate name at this port
             tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, accept_proxy: ['::1'], B}} | expected the same accept_proxy
+            tcp: {a: {port: 1, sni: [a.org], B}, b: {port: 1, public: true, B}} | expected the same value of public
             http: {a.org: {planted: staff, B}}                                      | 'planted'
             http: {a.org: {forward_auth: {url: 'http://b.org', planted: staff}, B}} | 'planted'
             http: {a.org: {https: {planted: staff}, B}}                             | 'planted'

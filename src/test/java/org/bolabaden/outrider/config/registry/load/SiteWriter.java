@@ -32,6 +32,7 @@ final class SiteWriter {
         } else {
             maybe(true, "sni", "[a.example.org, '*.Example.org']", "['*']");
             maybe(true, "certificate", "both.pem");
+            maybe(true, "public", "true");
             maybe(true, "accept_proxy", "[10.0.0.0/8, '::1']");
         }
         return List.copyOf(lines);

@@ -81,6 +81,44 @@ class ContainerServicesTest {
         assertThat(service.ownBinds()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"outrider.tcp.public, true", "outrider.tcp, false"})
+    void aPortIsPublicOnlyIfEveryCopySaysSo(String ownLabel, boolean open) throws Exception {
+        Port port = port(6379, 16379, "");
+        ArrayNode report = JsonNodeFactory.instance.arrayNode();
+        PublishedServicesJson.write(
+                labelled("outrider.tcp.public", "6379", port).offers(), report);
+
+        Service service = merged(
+                        Map.of(ONE, labelled(ownLabel, "6379", port).offers(), TWO, PublishedServicesJson.read(report)))
+                .service(new ServiceName("cache"))
+                .orElseThrow();
+
+        assertThat(service.backends()).hasSize(2);
+        assertThat(service.hasPublicPort()).isEqualTo(open);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1883      | 8883 | mqtt false, mqtt-8883 true
+            1883,8883 | 8883 | mqtt-1883 false, mqtt-8883 true
+            1883      | true | mqtt false
+            """)
+    void besideOutriderTcpOnlyTheNamedPortIsPublic(String privately, String publicly, String offers) {
+        Container broker = new Container(
+                "mqtt",
+                "home-mqtt-1",
+                "mosquitto",
+                Map.of("outrider.tcp", privately, "outrider.tcp.public", publicly),
+                List.of(port(1883, 11883, ""), port(8883, 18883, "")),
+                false,
+                Optional.empty());
+
+        assertThat(OutriderLabels.read(List.of(broker)).offers())
+                .map(offer -> offer.name() + " " + offer.publicPort())
+                .containsExactly(offers.split(", "));
+    }
+
     @Test
     void ifOneCopySaysOneAtATimeTheOldestComesFirstAlsoInAPeersReport() throws Exception {
         Port port = port(6379, 16379, "");

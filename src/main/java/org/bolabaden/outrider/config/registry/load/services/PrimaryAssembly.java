@@ -86,7 +86,7 @@ record PrimaryAssembly(NodeLookup nodes, Mistakes mistakes) {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                parent.site());
+                parent.site().withPublicPort(false));
     }
 
     private static Check replicaCheck(RawService written, Service parent) {

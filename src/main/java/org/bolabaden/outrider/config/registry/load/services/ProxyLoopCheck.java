@@ -5,14 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
+import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -54,23 +55,24 @@ record ProxyLoopCheck(NodeSettings settings, Predicate<String> ownAddress, boole
     }
 
     /** Returns the local backends whose address and port HAProxy would bind itself. */
-    List<BackendId> among(Section section, OptionalInt port, List<Backend> backends) {
-        List<String> binds = binds(section, port);
-        return backends.stream()
+    List<BackendId> among(Service service) {
+        List<String> binds = binds(service);
+        return service.backends().stream()
                 .filter(Backend::local)
                 .filter(backend -> binds.stream().anyMatch(bind -> isOf(bind, backend.address())))
                 .map(Backend::id)
                 .toList();
     }
 
-    private List<String> binds(Section section, OptionalInt port) {
+    private List<String> binds(Service service) {
         Haproxy haproxy = settings.haproxy();
         List<String> binds = new ArrayList<>();
-        if (section == Section.TCP && bindsTcp) {
-            port.ifPresent(
-                    bound -> haproxy.tcpBind().beforePort().forEach(address -> binds.add(address + ":" + bound)));
+        if (service.section() == Section.TCP && bindsTcp) {
+            TcpAddresses addresses = service.hasPublicPort() ? TcpAddresses.ALL : haproxy.tcpBind();
+            service.port()
+                    .ifPresent(bound -> addresses.beforePort().forEach(address -> binds.add(address + ":" + bound)));
         }
-        if (section == Section.HTTP && rendered("builtin:haproxy-http")) {
+        if (service.section() == Section.HTTP && rendered("builtin:haproxy-http")) {
             binds.add(haproxy.httpBind());
             if (CertificatePlaces.haproxyEndsTls(settings)) {
                 binds.add(haproxy.httpsBind());

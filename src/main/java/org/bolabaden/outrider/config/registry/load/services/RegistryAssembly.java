@@ -133,8 +133,7 @@ public final class RegistryAssembly {
                             service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
                     .takeWhile(_ -> !checkMemory.isExhausted())
                     .forEach(service -> build(service, lookup, built)
-                            .map(made ->
-                                    made.withPortConflicts(binds.among(made.section(), made.port(), made.backends())))
+                            .map(made -> made.withPortConflicts(binds.among(made)))
                             .ifPresent(made -> {
                                 SiteSchema.verify(made, service.keys(), mistakes);
                                 places.agree(made, service.name());

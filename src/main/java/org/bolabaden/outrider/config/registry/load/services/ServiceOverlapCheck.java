@@ -96,7 +96,7 @@ final class ServiceOverlapCheck {
     }
 
     /**
-     * Requires equal settings for what a proxy does before it knows the service: the PROXY protocol on a shared port,
+     * Requires equal settings for what a proxy does before it knows the service: the addresses and the PROXY protocol of a shared port,
      * and TLS options on a shared host.
      */
     void agree(Service service, Located<?> at) {
@@ -108,6 +108,7 @@ final class ServiceOverlapCheck {
                     at,
                     "port",
                     "accept_proxy");
+            agree(service, service.port().getAsInt(), Site.Entrance::publicPort, at, "port", "value of public");
         } else {
             service.hosts().forEach(host -> agree(service, host, Site.Entrance::options, at, "host", "https.options"));
         }

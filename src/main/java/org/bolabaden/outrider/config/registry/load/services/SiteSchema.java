@@ -143,6 +143,11 @@ public final class SiteSchema {
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
 
+    private static final Key<Boolean> PUBLIC = Scalars.flag(
+            "public",
+            false,
+            "Every node accepts the port at all its addresses, whatever haproxy.tcp_bind says. A read pool stays private.");
+
     public static final List<Key<?>> OF_HTTP = List.of(
             HOSTS,
             PATHS,
@@ -163,8 +168,8 @@ public final class SiteSchema {
             HTTPS,
             WireSchema.PROTOCOL,
             WireSchema.SEND_PROXY);
-    public static final List<Key<?>> OF_TCP =
-            List.of(SNI, CERTIFICATE, ACCEPT_PROXY, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireSchema.SEND_PROXY);
+    public static final List<Key<?>> OF_TCP = List.of(
+            SNI, CERTIFICATE, ACCEPT_PROXY, PUBLIC, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireSchema.SEND_PROXY);
 
     private SiteSchema() {}
 
@@ -203,7 +208,8 @@ public final class SiteSchema {
                         https.get(OPTIONS),
                         !https.value(REQUIRED),
                         keys.get(CERTIFICATE),
-                        keys.list(ACCEPT_PROXY)),
+                        keys.list(ACCEPT_PROXY),
+                        keys.value(PUBLIC)),
                 keys.value(STICKY),
                 keys.get(TIMEOUT),
                 keys.get(MAX_SESSIONS),

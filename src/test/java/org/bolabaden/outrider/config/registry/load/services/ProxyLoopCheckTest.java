@@ -75,6 +75,21 @@ class ProxyLoopCheckTest {
     }
 
     @Test
+    void aPublicPortIsBoundAtAllAddressesButItsReadPoolIsNot() throws ConfigurationException {
+        ConfigurationFiles files = files("node1.example.org", TCP, "haproxy: {tcp_bind: 127.0.0.1}")
+                .with(
+                        "services.yaml",
+                        "version: 1",
+                        "nodes: {node1.example.org: {address: 127.0.0.2}}",
+                        "tcp: {cache: {port: 6379, public: true, primary: role, read_pool: {port: 6381}, backends: ['node1.example.org:6379']}}");
+
+        assertThat(own(files)).containsExactly("cache/node1.example.org:6379");
+        assertThat(files.registry().services().values())
+                .map(service -> service.name() + " " + service.hasPublicPort())
+                .containsExactly("cache true", "cache-ro false");
+    }
+
+    @Test
     void aUsersTemplateCountsUnlessItNamesItsAddressItself() throws ConfigurationException {
         ConfigurationFiles files = files("node1.example.org", "templates: [{input: tcp.tmpl, output: /tmp/tcp.cfg}]");
 

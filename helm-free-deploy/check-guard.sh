@@ -1,0 +1,21 @@
+#!/bin/bash
+# Warns if this node lacks the firewall rules against forged client addresses. `outrider lint` runs this with `all`. `outrider status` runs
+# it with `lost`, which names only rules that the node should have loaded.
+#
+#   check-guard.sh all|lost
+#
+# Exit codes: 0 nothing is missing, 1 something is, 2 bad usage.
+set -euo pipefail
+
+HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+for part in messages settings; do
+    # shellcheck source=/dev/null
+    . "$HERE/lib/$part.sh"
+done
+if [[ $* != @(all|lost) ]]; then usage "${BASH_SOURCE[0]}" && exit 2; fi
+# cron's path lacks nft.
+PATH+=:/usr/sbin:/sbin
+SETTINGS=([NODES]='' [BOLABADEN_ETC]=${BOLABADEN_ETC:-$(installed_etc)})
+read_settings "${SETTINGS[BOLABADEN_ETC]}/node.env"
+GAP=$(guard_gaps "$1")
+if [ -n "$GAP" ]; then echo "warning: $GAP" >&2 && exit 1; fi
