@@ -2,8 +2,9 @@
 # Adds, removes, moves or restores a node. Run it on any node of the fleet. After a failure at any step, run it again.
 #
 #   outrider node add HOST [OPTION...]
-#       Checks the host and the network, brings Outrider's image, the secrets and the registry along over ssh, starts the node, and makes
-#       it known to all others. For a host that is a node already, it brings that node to this node's version.
+#       Checks the host and the network, brings Outrider's image, the secrets, the registry and your edited settings along over ssh, starts
+#       the node, and makes it known to all others.
+#       For a host that is a node already, it brings that node to this node's version.
 #       --name NAME                the node's name; default: the host's name in the fleet's domain
 #       --address ADDRESS          its private address; default: the one by which the host reaches this node
 #       --public-address ADDRESS   for its DNS record; default: asked of two echo services
@@ -37,7 +38,8 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files merge secrets containers redis moving archive fleet/{members,ssh,network,payload,upgrade,add,remove,address,restore}; do
+for part in messages settings files merge secrets node containers redis moving archive fleet/{members,ssh,network,payload,upgrade,add,remove,address,restore} \
+    apply/{files,editions,merge,plan,load,fleet,joining}; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done

@@ -9,6 +9,7 @@
 #   --container NAME           with the profile beside: the container of the host's Traefik, where several run
 #   --image NAME, --executable FILE, --build KIND, --set KEY=VALUE   as for bootstrap.sh
 #   --downgrade                go on if the backup is of a newer version than these scripts
+#   --no-start                 make the node's files, and start nothing
 #   --dry-run                  check, and only say what would be done
 #
 # Exit codes: 0 done, 1 a check or a step failed: run it again, 2 bad usage, or refused.
@@ -21,13 +22,14 @@ for part in messages settings files containers moving archive fleet/network; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
-FILE='' DRY=no
+FILE='' DRY=no START=yes
 
 while [ $# -gt 0 ]; do
     # shellcheck disable=SC2034 # lib/bundle.sh reads DOWNGRADE
     case $1 in
         --*=*) set -- "$1" "${1%%=*}" "${1#*=}" "${@:2}" ;;
         --dry-run) DRY=yes ;;
+        --no-start) START=no ;;
         --downgrade) DOWNGRADE=yes ;;
         --address | --public-address | --container | --image | --build | --set) take_option "${@:1:2}" && shift ;;
         --executable) take_executable "${2:-}" && shift ;;
@@ -168,6 +170,10 @@ else
     must "the backup cannot be unpacked" unpack
 fi
 if [ $DRY = yes ]; then exit; fi
+if [ $START = no ]; then
+    "$HERE/bootstrap.sh" --no-input --no-start
+    exit
+fi
 "$HERE/bootstrap.sh" --no-input
 say "${SETTINGS[NODE]} is restored; start your own containers again"
 if [ "$ADDRESS" != "$FORMER" ] && ! registry_travels && [ "$(node_count)" -gt 1 ]; then

@@ -44,6 +44,11 @@ merge_neighbours() { # DIRECTORY
     awk -f "$HERE/lib/merge.awk" "$1/yours.diff" "$1/new.diff" "$1/made" >"$1/neighbours" && mv "$1/neighbours" "$1/joined"
 }
 
+# Merges the files yours and next, which both began as made, into joined.
+merge_versions() { # DIRECTORY
+    diff3 -m -E -L yours -L before -L new "$1/yours" "$1/made" "$1/next" >"$1/joined" || merge_neighbours "$1"
+}
+
 # Earlier releases wrote hard-stop-after into base.cfg. If the owner has changed or deleted that line, it leaves the merge base together with
 # its comment. The owner's version then counts as an addition, and does not conflict with the line's removal.
 without_owned_clock() { # FILE
@@ -68,8 +73,7 @@ put_merged() { # TEMPLATE PATH [FILTER OF THE RESULT]
         if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi | without_owned_clock "$file" | name_lists >"$work/made"
         fold_nodes <"$file" | name_lists >"$work/yours"
         name_lists <"$work/new" >"$work/next"
-        if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/next" >"$work/joined" &&
-            ! merge_neighbours "$work"; then
+        if ! merge_versions "$work"; then
             sed -n '/^<<<<<<< /,/^>>>>>>> /s/^/    /p' "$work/joined" >&2
             rm -r "$work"
             die "nothing was changed: your change of $file touches lines that change now, see above." \
@@ -90,3 +94,13 @@ put_merged() { # TEMPLATE PATH [FILTER OF THE RESULT]
 }
 
 is_merged_anew() { touched "${SETTINGS[BOLABADEN_STATE]}/made/$1.sha256"; } # FILE NAME
+
+loaded_home() { echo "${SETTINGS[BOLABADEN_STATE]}/made/loaded"; }
+
+# Keeps the files that the programs have started with, so that `outrider apply` can tell an edit, and put it back.
+remember_loaded() (
+    cd "${SETTINGS[BOLABADEN_ETC]}" || exit
+    install -d -m 700 "$(loaded_home)"
+    cp -Lp --parents traefik/traefik.yml haproxy/base.cfg "$(loaded_home)"
+    if [[ ${PLANNED[outrider]:-} != leave || ! -e $(loaded_home)/watcher.yaml ]]; then cp -Lp watcher.yaml "$(loaded_home)"; fi
+)

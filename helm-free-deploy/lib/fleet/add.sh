@@ -42,9 +42,6 @@ inherit() {
     local key
     for key in "${INHERITED[@]}"; do NEW[$key]=${SETTINGS[$key]}; done
     take_primary
-    if ! keeps_record && watcher_has '^dns:'; then
-        warn "${NEW[NODE]} gets no DNS record: copy dns: of this node's watcher.yaml to it, with its own address"
-    fi
 }
 
 # Sends a new shipper to where this node's logs go. A Loki on this node's loopback moves to the private address for that, by way of GIVEN.
@@ -86,6 +83,7 @@ check_new_host() { # TARGET
     call_on "$1" check_from_bundle "$files" "${NEW_OPTIONS[@]}" --set DNS=none <"$WORK/bundle.tgz" 2>&1 | said_by "${NEW[NODE]}" || exit 1
     check_network "$1" "${NEW[NODE]}" "${NEW[NODE_ADDRESS]}"
     end_if_failed
+    look_for_edits
 }
 
 say_how_to_add() { # IMAGES HOW IT STARTS
@@ -94,6 +92,7 @@ say_how_to_add() { # IMAGES HOW IT STARTS
     if [ -n "$1" ]; then step "bring the images $(words "$1")"; fi
     if ! has_same_processor; then step "its processor is ${HOST[processor]}: there, $(how_to_get_image)"; fi
     step "write it into services.yaml, and bring it that file and the fleet's secrets"
+    if [ "$HAS_EDITS" = yes ]; then step "bring it your edits of this node's settings, as 'outrider apply' does"; fi
     if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no login, take its logs at $(loki_host):3100"; fi
     step "$2"
     step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
@@ -110,9 +109,9 @@ prepare_host() { # TARGET IMAGES [OPTION OF node enter]
 }
 
 # A node that serves another version is drained for its upgrade. One that is new, or half set up, has nothing to drain.
-start_new_node() { # TARGET
+start_new_node() { # TARGET [OPTION OF bootstrap.sh]
     if [ -n "${HOST[build]}" ] && [ "${HOST[build]}" != "$(property "$(own_image)" "$BUILD_FORMAT")" ]; then upgrade_there "$1" || return; fi
-    on "$1" bash "$INCOMING/helm-free-deploy/bootstrap.sh" --no-input "${NEW_OPTIONS[@]}" </dev/null
+    on "$1" bash "$INCOMING/helm-free-deploy/bootstrap.sh" --no-input "${NEW_OPTIONS[@]}" "${@:2}" </dev/null
 }
 
 start_failed() {
@@ -153,13 +152,14 @@ add_node() { # TARGET
 
     prepare_host "$1" "$images"
     if [ -n "${GIVEN[LOKI_URL]:-}" ]; then WRITE=yes make_node_env; fi
+    bring_edits start_new_node "$1"
     readarray -t others < <(members_but "${NEW[NODE]}")
     begin_syncs "--await=+${NEW[NODE]}" "${others[@]}"
     start_new_node "$1" &>"$WORK/start" || start_failed
     await_new_node "$1"
     check_way_to_loki "$1"
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
-    if [ "${NEW[DNS]:-}" = none ]; then say "visitors come to it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
+    if [ "${NEW[DNS]:-}" = none ] && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "visitors come to it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
     pass_on_traefik_reports "${others[@]}"
     pass_on_traefik_report "${NEW[NODE]}" "$WORK/start"
 }

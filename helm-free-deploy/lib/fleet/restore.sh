@@ -38,14 +38,14 @@ settle_restored_node() { # TARGET NAME
 }
 
 # This node also knows the lost one's sites that are newer than the backup.
-start_restored_node() { # TARGET FILE
+start_restored_node() { # TARGET FILE [OPTION OF restore.sh]
     local file
     for file in "${SITE_FILES[@]}"; do
         file=${SETTINGS[BOLABADEN_STATE]}/outrider/$file
         if [ -f "$file" ] && [ ! -L "$file" ]; then on "$1" install -D -m 600 /dev/stdin "$INCOMING/restored-by/${file##*/}" <"$file" || return; fi
     done
     on "$1" install -m 600 /dev/stdin "$INCOMING/backup.tar.gz" <"$2" &&
-        on "$1" bash "$INCOMING/helm-free-deploy/restore.sh" "$INCOMING/backup.tar.gz" "${NEW_OPTIONS[@]}" </dev/null
+        on "$1" bash "$INCOMING/helm-free-deploy/restore.sh" "$INCOMING/backup.tar.gz" "${NEW_OPTIONS[@]}" "${@:3}" </dev/null
 }
 
 # The restored node has none of the user's containers.
@@ -72,6 +72,7 @@ restore_node() { # FILE TARGET
 
     if outrider status --failed >"$WORK/failed" 2>&1 </dev/null; then : >"$WORK/failed"; fi
     prepare_host "$2" "$images" --move
+    bring_edits start_restored_node "$2" "$1"
     begin_syncs "--await=+$name=${NEW[NODE_ADDRESS]}" "${LIVING[@]}"
     start_restored_node "$2" "$1" &>"$WORK/start" || start_failed
     await_new_node "$2"

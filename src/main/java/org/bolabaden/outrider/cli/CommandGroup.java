@@ -76,6 +76,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
             of(
                     "Installed nodes",
                     NodeCommand.class,
+                    HostCommand.Apply.class,
                     HostCommand.Upgrade.class,
                     HostCommand.Backup.class,
                     HostCommand.Restore.class,

@@ -73,6 +73,7 @@ class RedactionIT {
         commands.put("node", List.of("node list"));
         commands.put("uninstall", List.of("uninstall"));
         commands.put("upgrade", List.of("upgrade"));
+        commands.put("apply", List.of("apply"));
         commands.put("backup", List.of("backup node.tar"));
         commands.put("restore", List.of("restore node.tar"));
         commands.put("events", List.of("events", "events --json"));

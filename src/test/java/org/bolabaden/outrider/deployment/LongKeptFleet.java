@@ -61,11 +61,14 @@ class LongKeptFleet {
         InstallerHosts.eventually(
                 () -> assertThat(second.tries("outrider peers").exit()).isOne());
         second.sh("echo '# Written after the backup' >>/etc/bolabaden/services.yaml");
+        second.sh("sed -i 's/level: INFO/level: WARN/' /etc/bolabaden/traefik/traefik.yml");
 
         assertThat(second.sh(restore))
                 .contains("node1.example.org is restored at 10.99.0.13", "Before the restore it said:");
 
         assertAgree("10.99.0.13", "10.99.0.11", second, spare);
+        assertThat(spare.sh("docker inspect -f '{{.Settings}}' bolabaden-traefik-1"))
+                .contains("level: WARN");
         assertThat(spare.sh("cat /etc/bolabaden/{services.yaml,compose.override.yaml}"))
                 .contains("# Written after the backup", "ours");
     }

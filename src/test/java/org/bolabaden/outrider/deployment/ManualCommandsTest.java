@@ -163,8 +163,9 @@ class ManualCommandsTest {
         }
         CommandLine.ParseResult parsed = COMMANDS.parseArgs(words.toArray(String[]::new));
         String name = parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
+        // apply needs an installed host.
         if (WANT_NO_SIDECAR.contains(name)
-                || words.contains("--dry-run")
+                || words.contains("--dry-run") && !name.equals("apply")
                 || name.equals("render") && words.contains("--diff")) {
             StringWriter said = new StringWriter();
             words.addAll(List.of("--config", directory.toString()));

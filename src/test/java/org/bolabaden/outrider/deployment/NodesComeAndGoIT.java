@@ -35,6 +35,7 @@ class NodesComeAndGoIT {
             aHostBehindAFirewallIsRefused(first, second);
             aHostJoins(first, second);
             anOlderFleetGetsTheFirewallRulesInOneStep(first, second);
+            aConflictingEditIsOverwrittenOnlyOnRequest(first, second);
             anInterruptedAddIsFinishedByTheNext(first, second, third);
             aLivingNodeIsRemovedAndUninstalled(first, second, third);
             aDeadNodeIsForgotten(first, third);
@@ -93,6 +94,24 @@ class NodesComeAndGoIT {
         assertThat(second.sh(secrets)).isEqualTo(first.sh(secrets));
         assertKnown("10.99.0.12", first, second);
         assertWatched("10.99.0.12", second, first);
+        assertThat(whatNamesTheNodes(second).getLast())
+                .as("the edit that its first Traefik has")
+                .contains("198.51.100.200");
+    }
+
+    private static void aConflictingEditIsOverwrittenOnlyOnRequest(Host first, Host second) {
+        String edit = "echo 'health_checks: {interval: %s}' >>/etc/bolabaden/watcher.yaml";
+        first.sh(edit.formatted("3s"));
+        second.sh(edit.formatted("4s"));
+
+        assertThat(first.tries("outrider apply").said())
+                .contains("- health_checks.interval: 4s", "+ health_checks.interval: 3s", "nothing was changed");
+        // The stand-in for Traefik has no API, so these nodes' faults say nothing about an edit.
+        first.sh("outrider apply --overwrite watcher.yaml --anyway");
+
+        assertThat(second.sh("cat /etc/bolabaden/watcher.yaml"))
+                .contains("interval: 3s", "node: node2.example.org")
+                .doesNotContain("10.99.0.11");
     }
 
     private static void anOlderFleetGetsTheFirewallRulesInOneStep(Host first, Host second) {

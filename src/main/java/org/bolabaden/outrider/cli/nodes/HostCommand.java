@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.cli.nodes;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.ArrayList;
+import java.util.List;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -84,6 +86,24 @@ public abstract class HostCommand extends BaseCommand {
             name = "sync",
             description = "Updates the trusted IPs of this host's proxies from the nodes in services.yaml.")
     static final class Sync extends HostCommand {}
+
+    @Command(name = "apply", description = "Applies this node's edited settings to all nodes in turn, over ssh.")
+    public static final class Apply extends HostCommand {
+        @Option(names = "--dry-run", description = "Validate, and only show the differences")
+        boolean dryRun;
+
+        @Option(names = "--overwrite", paramLabel = "FILE", description = "Discard the other nodes' edits of this file")
+        List<String> overwrite = new ArrayList<>();
+
+        @Option(
+                names = "--public-address",
+                paramLabel = "NODE=ADDRESS",
+                description = "The address for that node's first DNS record")
+        List<String> publicAddresses = new ArrayList<>();
+
+        @Option(names = "--anyway", description = "Accept unknown keys in Traefik's files, and new faults on a node")
+        boolean anyway;
+    }
 
     @Command(name = "upgrade", description = "Upgrades all nodes of the fleet in turn, over ssh.")
     public static final class Upgrade extends HostCommand {

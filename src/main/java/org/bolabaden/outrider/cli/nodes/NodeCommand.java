@@ -16,6 +16,9 @@ import picocli.CommandLine.Command;
             NodeEnterCommand.class,
             NodeEraseCommand.class,
             NodeStateCommand.class,
+            NodeFaultsCommand.class,
+            SettingsFilesCommand.Translate.class,
+            SettingsFilesCommand.Review.class,
             YamlFilterCommand.Keys.class,
             YamlFilterCommand.Readdress.class
         })

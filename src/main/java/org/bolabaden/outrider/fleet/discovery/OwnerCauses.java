@@ -29,6 +29,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                                         && route.owners().size() > 1)
                                 .flatMap(route -> ofTurns(route).stream()),
                         new TlsOptionsCauses(self, state.known().offers(), now).all(),
+                        EntryPointDrift.among(state.known()).causes(now),
                         new UnlistedPatterns(
                                         state.known().offers(),
                                         state.files().registry().discovery())

@@ -24,6 +24,8 @@ public enum CauseKind implements Worded {
     DRAIN,
     /** The nodes disagree. */
     SKEW,
+    /** The nodes' entry points or their middlewares differ. */
+    DRIFT,
     /** This node was removed from the fleet. */
     REMOVED,
     /** A removed node runs again. */

@@ -4,6 +4,7 @@ import static org.bolabaden.outrider.endtoend.rig.InstalledNode.ETC;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,10 @@ import java.util.regex.Pattern;
  * node1} or {@code # Add to /etc/bolabaden/watcher.yaml on every node}. A command counts if its prompt names a node or the laptop.
  */
 public final class ManualReader implements AutoCloseable {
-    private static final Pattern PLACE = Pattern.compile("# (?:Add to )?(/\\S+) on (every node|any node|node\\d.*)\\n");
+    private static final Pattern PLACE =
+            Pattern.compile("# (?:Add to )?(/\\S+) on (every node|any node|one node.*|node\\d.*)\\n");
+    private static final String APPLIED = ", then apply";
+    private static final Pattern NAMED_FILE = Pattern.compile("_file: /etc/bolabaden/([\\w./-]+)");
     private static final Pattern DOCKER = Pattern.compile("sudo docker (stop|start|restart) (\\w+-(\\w+)-1)");
 
     private final Fleet fleet;
@@ -50,6 +54,9 @@ public final class ManualReader implements AutoCloseable {
         }
         Path file = Path.of(place.group(1));
         for (ManualHost host : named(place.group(2))) {
+            if (place.group(2).endsWith(APPLIED)) {
+                copyNamedFiles(text, host);
+            }
             switch (file.getFileName().toString()) {
                 case "compose.yaml" -> host.containers().up(file.getName(1).toString(), YamlFile.parse(text));
                 case "services.yaml" -> host.node().installed().registry().add(text);
@@ -63,6 +70,14 @@ public final class ManualReader implements AutoCloseable {
         }
     }
 
+    /** These nodes have no ssh for {@code outrider apply}, which {@code ConfiguredOnce} runs on Docker hosts. */
+    private void copyNamedFiles(String text, ManualHost host) throws IOException {
+        for (String file :
+                NAMED_FILE.matcher(text).results().map(found -> found.group(1)).toList()) {
+            Files.copy(hosts.getFirst().etc().resolve(file), host.etc().resolve(file));
+        }
+    }
+
     private void publishPlugins(String staticConfiguration) throws IOException {
         for (JsonNode plugin : YamlFile.parse(staticConfiguration).at("/experimental/plugins")) {
             catalogue.publish(
@@ -73,6 +88,7 @@ public final class ManualReader implements AutoCloseable {
     private List<ManualHost> named(String where) {
         return hosts.stream()
                 .filter(host -> where.equals("every node")
+                        || where.endsWith(APPLIED)
                         || where.replace("any node", "node1")
                                 .contains(host.node().name()))
                 .toList();

@@ -48,6 +48,7 @@ class InstalledFleetIT {
             assertMistakesAreNamedAndMended(fleet);
             new WrongAnswers(fleet, owner, other).assertNoneIsWell();
             assertANewContainerIsSeenAfterALiveRestore(fleet);
+            assertALoginAtOnlyOneEntryPointIsReported(other, owner);
 
             owner.docker().stop("shop");
             await().atMost(Daemon.PATIENCE)
@@ -59,6 +60,17 @@ class InstalledFleetIT {
                     () -> assertThat(Reports.overview(owner).path("causes").toString())
                             .contains("Docker does not answer"));
         }
+    }
+
+    private static void assertALoginAtOnlyOneEntryPointIsReported(FleetNode guarded, FleetNode open) {
+        guarded.label("gate", "http: {middlewares: {gate: {basicAuth: {users: ['ann:x']}}}}");
+        guarded.installed().traefikYml().add("entryPoints: {websecure: {http: {middlewares: [gate@file]}}}");
+        guarded.traefik().kill();
+        guarded.traefik().start();
+
+        Reports.eventually(
+                () -> assertThat(Reports.overview(open).path("causes").toString())
+                        .contains("gate@file (access control: basicauth)", "has no middleware", "sudo outrider apply"));
     }
 
     /** Three of the mistakes of {@link LongMistakes}, without its limit of time. */

@@ -32,7 +32,7 @@ public record AddressChange(String from, String to) {
         return KEYS.matcher(String.join(" ", path)).matches();
     }
 
-    private String inValue(String value) {
+    String inValue(String value) {
         if (value.equalsIgnoreCase(from)) {
             return to;
         }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.config.registry.edit;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -10,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
@@ -129,6 +131,44 @@ record YamlText(String text) {
             shorter = replace(endOf(members.get(index - 1).value()), end, "");
         }
         return shorter.without(path, unwanted);
+    }
+
+    /** Returns the value at those keys on one line, in a spelling that is valid in both of YAML's styles. */
+    Optional<String> value(List<String> path) {
+        return at(path).map(this::onOneLine);
+    }
+
+    private String onOneLine(Node node) {
+        if (node instanceof ScalarNode scalar) {
+            String value = scalar.getValue();
+            return scalar.isPlain() && value.matches("[\\w./-]([\\w./:@-]*[\\w/])?")
+                    ? value
+                    : TextNode.valueOf(value).toString();
+        }
+        boolean mapping = node instanceof MappingNode;
+        return membersOf(node).stream()
+                .map(member -> (mapping ? member.name() + ": " : "") + onOneLine(member.value()))
+                .collect(Collectors.joining(", ", mapping ? "{" : "[", mapping ? "}" : "]"));
+    }
+
+    /** Sets the value at those keys, or with an empty one removes the last key. Nothing changes if that key's mapping is missing. */
+    YamlText withValue(List<String> path, Optional<String> value) {
+        List<String> parent = path.subList(0, path.size() - 1);
+        if (value.equals(value(path))
+                || at(parent).filter(MappingNode.class::isInstance).isEmpty()) {
+            return this;
+        }
+        List<Member> members = members(parent);
+        Predicate<Member> named = member -> member.name().equals(path.getLast());
+        Optional<Member> present = members.stream().filter(named).findFirst();
+        if (present.isPresent() && value.isPresent()) {
+            return replace(endOf(present.get().key()), endOf(present.get().value()), ": " + value.get());
+        }
+        String entry = value.map(one -> path.getLast() + ": " + one).orElse("");
+        if (members.stream().allMatch(named)) {
+            return parent.isEmpty() ? new YamlText(entry + "\n") : withValue(parent, Optional.of("{" + entry + "}"));
+        }
+        return value.isPresent() ? with(parent, entry) : without(parent, named);
     }
 
     private Optional<Node> at(List<String> path) {

@@ -31,7 +31,8 @@ public record EdgeFacts(
         Map<EdgeScheme, OfEntryPoint> entryPoints,
         Links links,
         Optional<NodeMark> mark,
-        PatternFacts patterns) {
+        PatternFacts patterns,
+        EntryPointSummary summary) {
 
     public EdgeFacts {
         wide = List.copyOf(wide);
@@ -48,20 +49,34 @@ public record EdgeFacts(
             List<String> tlsOptions,
             Map<EdgeScheme, OfEntryPoint> entryPoints,
             Links links) {
-        this(provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.empty(), PatternFacts.NONE);
+        this(
+                provable,
+                quiet,
+                carries,
+                wide,
+                tlsOptions,
+                entryPoints,
+                links,
+                Optional.empty(),
+                PatternFacts.NONE,
+                EntryPointSummary.UNKNOWN);
     }
 
     public EdgeFacts with(Links other) {
-        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark, patterns);
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark, patterns, summary);
     }
 
     public EdgeFacts with(NodeMark own) {
         return new EdgeFacts(
-                provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns);
+                provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns, summary);
     }
 
     public EdgeFacts with(PatternFacts found) {
-        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, found);
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, found, summary);
+    }
+
+    public EdgeFacts with(EntryPointSummary own) {
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, links, mark, patterns, own);
     }
 
     /**

@@ -40,6 +40,7 @@ final class EdgeFactsJson {
         facts.patterns()
                 .unserved()
                 .forEach(host -> into.withArrayProperty("unserved_hosts").add(host.text()));
+        write(facts.summary(), into);
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
         facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
         ObjectNode detours = into.putObject("detours");
@@ -51,6 +52,39 @@ final class EdgeFactsJson {
             entryPoint.guards().forEach(one.putArray("guards")::add);
             entryPoint.refusedCharacters().forEach(one.putArray("refused_characters")::add);
         });
+    }
+
+    private static void write(EntryPointSummary summary, ObjectNode into) {
+        for (EntryPointSummary.Port port : summary.ports()) {
+            ObjectNode one = into.withObjectProperty("summary")
+                    .put("installed", summary.installed())
+                    .withArrayProperty("ports")
+                    .addObject()
+                    .put("port", port.port())
+                    .put("name", port.name())
+                    .put("definitions", port.definitions())
+                    .put("settings", port.settings());
+            port.middlewares().forEach(one.putArray("middlewares")::add);
+            port.guards().forEach(one.putArray("guards")::add);
+        }
+    }
+
+    private static EntryPointSummary summary(JsonNode from) {
+        return new EntryPointSummary(
+                from.path("installed").asBoolean(),
+                from.path("ports")
+                        .valueStream()
+                        .limit(MOST)
+                        .map(one -> new EntryPointSummary.Port(
+                                one.path("port").asText(),
+                                one.path("name").asText(),
+                                names(one.path("middlewares")),
+                                names(one.path("guards")),
+                                one.path("definitions").asText(),
+                                one.path("settings").asText()))
+                        .filter(port ->
+                                OfferLimits.isName(port.port() + port.name() + port.definitions() + port.settings()))
+                        .toList());
     }
 
     static Optional<EdgeFacts> read(JsonNode from) {
@@ -76,7 +110,8 @@ final class EdgeFactsJson {
                 entryPoints,
                 links(from),
                 NodeMark.parse(from.path("mark").asText()),
-                new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts")))));
+                new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
+                summary(from.path("summary"))));
     }
 
     private static List<ClaimedHost> hosts(JsonNode list) {

@@ -52,18 +52,19 @@ public final class OwnEdgeFacts {
                 factsOf(entryPoint, new HeaderHopJudge(rules.names(), rules.nodes(), entryPoint).guards(config))));
         boolean provable = HopRouters.canBeWritten(settings.templates());
         return new EdgeFacts(
-                provable,
-                version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
-                provable
-                        && haproxyFile(settings).isPresent()
-                        && entryPoints.values().stream().allMatch(OwnEdgeFacts::knowsItsVisitors),
-                wide,
-                config.tlsOptions().values().stream()
-                        .filter(options -> LocalOnlyRules.fault(options).isEmpty())
-                        .map(TlsOptions::name)
-                        .toList(),
-                facts,
-                Links.WHOLE);
+                        provable,
+                        version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
+                        provable
+                                && haproxyFile(settings).isPresent()
+                                && entryPoints.values().stream().allMatch(OwnEdgeFacts::knowsItsVisitors),
+                        wide,
+                        config.tlsOptions().values().stream()
+                                .filter(options -> LocalOnlyRules.fault(options).isEmpty())
+                                .map(TlsOptions::name)
+                                .toList(),
+                        facts,
+                        Links.WHOLE)
+                .with(new OwnEntryPoints(config, rules.nodes().ofAll()).summary());
     }
 
     /** Returns the HAProxy file that contains the PROXY hop; empty if Outrider drives no HAProxy with such a file. */

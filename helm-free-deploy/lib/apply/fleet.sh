@@ -1,0 +1,124 @@
+# shellcheck shell=bash disable=SC2034 # members.sh reads MEMBERS
+# `outrider apply` on the node where it is typed. Sourced by apply.sh and node.sh.
+
+validate_own_settings() {
+    if ! review "$WORK/here" >&2 || ! check_own_files || { [ -n "$(unloaded_files)" ] && ! quietly "$HERE/bootstrap.sh" --dry-run --no-input; }; then
+        fail "the settings of ${SETTINGS[NODE]} have an error, see above" "correct that file in ${SETTINGS[BOLABADEN_ETC]}"
+    fi
+    end_if_failed
+}
+
+overwrite_command() { echo "sudo outrider apply$(planned_files "$1" "$2" | sed 's/^/ --overwrite /' | tr -d '\n')"; } # DIRECTORY ACTIONS
+
+# Fails if the node's files would be invalid.
+show_plan() { # NAME
+    local node=$WORK/nodes/$1
+    if has_dns "$WORK/here/next" && ! has_dns "$node/next"; then
+        warn "$1 gets no DNS record, because its public address is unknown: sudo outrider apply --public-address $1=ADDRESS"
+    fi
+    if [ -e "$(own_override)" ] && [ "$(fact_of "$node" OVERRIDE)" = none ]; then
+        warn "$1 has no compose.override.yaml. That file is each host's own: copy it if the settings need its mounts or variables"
+    fi
+    if [ ! -s "$node/plan" ]; then return; fi
+    say "on $1:"
+    review "$node" || return
+    if grep -qx 'change traefik/traefik.yml' "$node/plan" && is_reached "$1"; then echo "    Traefik restarts: $(traefik_restart_cost)"; fi
+    if grep -q '^keep ' "$node/plan"; then echo "    $1 keeps its own edits. To discard them: $(overwrite_command "$node" keep)"; fi
+}
+
+send_change() { # NAME TARGET OPTION OF apply.sh...
+    local node=$WORK/nodes/$1
+    planned_files "$node" 'add|change|remove' | tee "$node/files" | checksums "$node/present" >"$node/checksums" &&
+        make_edition "$node/next" "$node/edition" && echo "$EDITION" >"$node/name" &&
+        tar -C "$node" --numeric-owner -c plan files checksums merged edition name | on "$2" "$BUNDLE/apply.sh" "${@:3}"
+}
+
+# Sets TAKING to the members that ssh reaches and that have this node's version. Another version's files differ without an edit.
+TAKING=()
+declare -A LEFT_OUT=()
+survey_members() {
+    local member name
+    for member in $(members_but "${SETTINGS[NODE],,}"); do
+        name=${member%%=*}
+        if ! reach "$member"; then
+            warn "ssh does not get to $name, which is left out: $(why_no_connection)"
+            LEFT_OUT[$name]="when 'sudo ssh root@${member#*=} true' works, run this again"
+            continue
+        fi
+        meet_host "$(target_of "$member")"
+        check_identity "$member"
+        if [ "${HOST[version]}" != "$(version_of "$HERE")" ] || ! on "${REACHED[$name]}" test -x "$BUNDLE/apply.sh" </dev/null; then
+            warn "$name is left out, because it has another version: $(spell_version "${HOST[version]}")"
+            LEFT_OUT[$name]="sudo outrider upgrade on the newer node, then run this again"
+        elif [[ ${HOST[PROFILES]:-edge} == *@(edge|beside)* ]]; then
+            TAKING+=("$name")
+        fi
+    done
+}
+
+plan_members() {
+    local name file
+    for name in "${TAKING[@]}"; do
+        must "the settings of $name cannot be compared, so no other node was changed" plan_node "$name" "${REACHED[$name]}"
+        show_plan "$name" || fail "the files of $name would have an error, see above" \
+            "correct the file there, or discard that node's edits: sudo outrider apply --overwrite FILE"
+        if grep -q '^conflict ' "$WORK/nodes/$name/plan"; then
+            fail "$name has a conflicting edit: above, - is its version and + is this node's" \
+                "make those lines the same on both nodes, or discard its edits: $(overwrite_command "$WORK/nodes/$name" conflict)"
+        fi
+    done
+    for file in "${!OVERWRITTEN[@]}"; do
+        compgen -G "$WORK/nodes/*/present/$file" >/dev/null || [ -e "$WORK/here/next/$file" ] ||
+            die "--overwrite: no node shares a file '$file', expected a path such as traefik/traefik.yml"
+    done
+    end_if_failed
+}
+
+apply_to_member() { # NAME
+    local options=(--store)
+    if [ -n "$(planned_files "$WORK/nodes/$1" 'add|change|remove')" ]; then
+        say "applying the edits on $1"
+        options=(--take)
+    fi
+    if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
+    send_change "$1" "${REACHED[$1]}" "${options[@]}" ||
+        step_failed "$1 did not take the edits, and no further node was changed" \
+            "correct or undo the edit here, and run this again. This node and those marked ok keep the edit until then"
+    ok "$1 is up to date"
+}
+
+apply_to_members() {
+    local name
+    # bootstrap.sh completes some edits, such as a new entry point.
+    if ! is_same {"${SETTINGS[BOLABADEN_ETC]}","$WORK/here/present"}/traefik/traefik.yml && has_profile edge ||
+        ! is_same {"${SETTINGS[BOLABADEN_ETC]}","$WORK/here/present"}/watcher.yaml; then
+        read_own_settings
+        plan_members >/dev/null
+    fi
+    begin_edition
+    for name in "${TAKING[@]}"; do apply_to_member "$name"; done
+}
+
+apply_to_fleet() {
+    local name
+    is_built || die "${SETTINGS[NODE]} does not have the image of the scripts in $HERE: first finish its upgrade, see docs/hosts.md#upgrade-the-fleet"
+    read_own_settings
+    validate_own_settings
+    MEMBERS=${SETTINGS[NODES],,}
+    if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: services.yaml has an error, see above"; fi
+    for name in "${PUBLIC_ADDRESSES[@]%%=*}"; do
+        [[ " $MEMBERS" == *" $name"[.=]* ]] || die "--public-address: the fleet has no node '$name', but: $MEMBERS"
+    done
+    survey_members
+    plan_members
+    if [ "$DRY" = yes ]; then
+        for name in $(unloaded_files); do say "would load the edited $name on ${SETTINGS[NODE]} first"; done
+        if ! grep -qsE '^(add|change|remove) ' "$WORK"/nodes/*/plan; then say "no other node would change"; fi
+        return
+    fi
+    load_own_edits
+    ok "${SETTINGS[NODE]} is up to date"
+    apply_to_members
+    for name in "${!LEFT_OUT[@]}"; do fail "$name was left out" "${LEFT_OUT[$name]}"; done
+    [ "$FAILED" -eq 0 ] || exit 1
+}
