@@ -16,6 +16,7 @@ import org.bolabaden.outrider.fleet.ownership.Place;
  *
  * <ol>
  *   <li>A container without a rival holds the place. A holder is a rival until its own node has seen it removed.
+ *   <li>A copy that says {@code single} takes the place of a pool, whose record chose no data.
  *   <li>A container that was refused gets the place only by {@code outrider forget}.
  *   <li>While the node {@linkplain HolderLedger#waits waits} for newer records, no place gets a new holder.
  * </ol>
@@ -65,6 +66,7 @@ record HolderRules(
                 .siblings(first)
                 .flatMap(sibling -> Stream.ofNullable(known.get(sibling.place()))
                         .filter(other -> other.isAgreed() || other.place().compareTo(first.place()) < 0)
+                        .filter(other -> !outranks(sibling, other))
                         .filter(other -> other.standing() != Holder.Standing.FORGOTTEN
                                 && (!other.hasEnded() || wasRefused(other, sibling)))
                         .filter(other -> (other.hasCopy(sibling) || other.hasSingleProjectOf(sibling))
@@ -83,7 +85,7 @@ record HolderRules(
         boolean givenUp =
                 holder.standing() == Holder.Standing.FORGOTTEN || !(listed.isEmpty() || listed.contains(holder.node()));
         Holder told = !givenUp && fleet.speaksFor(holder.node()) ? withOwnNews(holder) : holder;
-        return (givenUp ? heir(told) : newcomer(told))
+        return (givenUp ? heir(told) : singleOfAPool(told).or(() -> newcomer(told)))
                 .filter(next -> fleet.speaksFor(next.node()) && !ledger.waits())
                 .map(next -> told.succeededBy(next, inTurnAfter(told, next)))
                 .orElse(told);
@@ -117,6 +119,7 @@ record HolderRules(
         Stream<CopyId> present = contenders
                 .at(holder.place())
                 .filter(one -> one.exists() && contenders.isRival(holder, one))
+                .filter(one -> !outranks(one, holder))
                 .filter(one -> !removed || !one.node().equals(holder.node()))
                 .map(Contender::id);
         Stream<CopyId> earlier = holder.refused().stream()
@@ -124,6 +127,25 @@ record HolderRules(
                         || !fleet.hears(id.node())
                         || !contenders.hasLeft(holder, id));
         return Stream.concat(present, earlier).collect(Collectors.toSet());
+    }
+
+    /** A pool has a record only at its ports. At its hosts {@link Contenders#first} makes the same choice. */
+    private Optional<Contender> singleOfAPool(Holder holder) {
+        return contenders
+                .at(holder.place())
+                .filter(one -> outranks(one, holder) && one.lives())
+                .findFirst();
+    }
+
+    private boolean outranks(Contender one, Holder holder) {
+        return one.copies().isSingle()
+                && holder.hasCopy(one)
+                && !holder.copies().takesTurns()
+                && holder.refused().stream().noneMatch(id -> id.covers(one.id()))
+                && contenders
+                        .at(holder.place())
+                        .filter(holder::is)
+                        .noneMatch(own -> own.copies().takesTurns());
     }
 
     /** Returns who follows a removed holder: another copy of its pool, or a container that was never refused. */

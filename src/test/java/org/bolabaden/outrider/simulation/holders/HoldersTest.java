@@ -337,6 +337,34 @@ class HoldersTest {
         assertThat(writes(Database.SITE)).containsOnly("shop@node2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "2, true"})
+    void theCopyOfAPoolThatGetsTheLabelTakesItsPortAndItsSiteForGood(int labelled, boolean whileItsHostIsOff) {
+        List<Database> pool = List.of(up(1, "shop", "pool"), up(2, "shop", "pool"));
+        pool.forEach(copy -> copy.hasSite = true);
+        fleet.settle();
+        if (whileItsHostIsOff) {
+            node(labelled).powerOff();
+        }
+        pool.get(labelled - 1).copies = SINGLE;
+        node(labelled).powerOn();
+        assertThat(writes()).isEqualTo(writes(Database.SITE)).containsOnly("shop@node" + labelled);
+
+        pool.forEach(copy -> copy.copies = SINGLE);
+        fleet.hosts.forEach(DatabaseHost::powerOff);
+        fleet.hosts.forEach(DatabaseHost::powerOn);
+        assertThat(writes()).isEqualTo(writes(Database.SITE)).containsOnly("shop@node" + labelled);
+    }
+
+    @Test
+    void aHolderThatLosesItsLabelKeepsItsClientsFromARefusedCopy() {
+        Database shop = up(1, "shop", SINGLE);
+        up(2, "shop", SINGLE);
+        shop.copies = "pool";
+
+        assertThat(writes()).containsOnly("shop@node1");
+    }
+
     @Test
     void theTurnDoesNotPassToANodeWhoseOutriderIsOff() {
         Database first = up(1, "shop", IN_TURN);
