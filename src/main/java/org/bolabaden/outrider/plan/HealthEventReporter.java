@@ -32,6 +32,7 @@ public final class HealthEventReporter implements Stage {
     private final HealthEvents healthEvents = new HealthEvents();
     private final WeightEvents weightEvents = new WeightEvents();
     private DeferredEvents deferred = DeferredEvents.NONE;
+    private Registry configured = Registry.EMPTY;
 
     public HealthEventReporter(
             EventSink events,
@@ -54,9 +55,18 @@ public final class HealthEventReporter implements Stage {
     }
 
     @Override
-    public void configure(Configuration running) {
-        healthEvents.retain(
-                running.registry().backends().stream().map(Backend::id).collect(Collectors.toSet()));
+    public synchronized void configure(Configuration running) {
+        Registry next = running.registry();
+        Set<BackendId> listed = next.backends().stream().map(Backend::id).collect(Collectors.toSet());
+        // Only containers and a followed HAProxy change the backends while the files stay the same.
+        if (configured.files().equals(next.files())) {
+            configured.backends().stream()
+                    .filter(backend ->
+                            !listed.contains(backend.id()) && backend.followed().isEmpty())
+                    .forEach(copy -> healthEvents.withdrawn(copy.id()).ifPresent(event -> changed(copy, event)));
+        }
+        configured = next;
+        healthEvents.retain(listed);
     }
 
     /** Emits the backend's event, and defers it if the backend is down while muted. Any thread may call it. */

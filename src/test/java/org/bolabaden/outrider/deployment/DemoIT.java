@@ -93,9 +93,6 @@ class DemoIT {
     private String withoutMeasurements(String text) {
         return text.replace(directory.toString(), "/tmp/demo")
                 .replaceAll("(weight_changed .*?): .*", "$1")
-                .replace(
-                        "none, because node1 withdrew its copy before a check failed",
-                        "backend_down demo.local 127.0.1.1:8000: up -> down")
                 .replaceAll("backend_absent(.*)absent", "backend_down$1down")
                 .replaceAll("\\S+ ->", "BEFORE ->")
                 .replaceAll("(?m)^ +\\S+ +via .*\n", "")

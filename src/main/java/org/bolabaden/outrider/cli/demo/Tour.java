@@ -100,16 +100,9 @@ final class Tour {
             long moved = wait.forValue("the visitors to move", clients::steadySince);
             tell("%s serves all visitors after %s. %s"
                     .formatted(clients.servers(), seconds(began, moved), clients.failures("requests")));
-            show(wait.forValue("the backend to fail its check or to be withdrawn", () -> endOfBackend(since)), metric);
+            String event = "backend_(down|absent) " + SITE + " " + victim.pattern();
+            show(wait.forValue("the backend to be down or absent", () -> witness.event(since, event)), metric);
         }
-    }
-
-    /** A node may report the end of its container before the witness checks it. The backend then leaves without an event. */
-    private Optional<String> endOfBackend(Instant since) {
-        boolean withdrawn = witness.lacksBackend(SITE, victim);
-        return witness.event(since, "backend_(down|absent) " + SITE + " " + victim.pattern())
-                .or(() -> Optional.of("none, because " + victim.name() + " withdrew its copy before a check failed")
-                        .filter(_ -> withdrawn));
     }
 
     private void killPrimary() throws MissedException {

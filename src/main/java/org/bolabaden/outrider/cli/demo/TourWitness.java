@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -71,16 +70,6 @@ record TourWitness(DemoNode node) {
                 .filter(line -> Stream.of(labels)
                         .allMatch(label -> Pattern.compile(label).matcher(line).find()))
                 .findFirst();
-    }
-
-    /** Returns true if the metrics list backends of the site, and none on that node. */
-    boolean lacksBackend(String site, DemoNode owner) {
-        List<String> states = get("/metrics")
-                .lines()
-                .filter(line -> line.startsWith("outrider_backend_state{service=\"" + site + "\""))
-                .toList();
-        return !states.isEmpty()
-                && states.stream().noneMatch(Pattern.compile(owner.pattern()).asPredicate());
     }
 
     /** Returns the weights that HAProxy has for the site's servers on these nodes. */

@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.health.verdicts;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.support.observe.Event;
@@ -13,10 +15,12 @@ import org.bolabaden.outrider.support.observe.FaultTracker;
  */
 public final class HealthEvents {
     private final FaultTracker<BackendId> reportedHeld = new FaultTracker<>();
+    private final Map<BackendId, Status> statuses = new ConcurrentHashMap<>();
 
     /** Returns the event for a change of verdict, or empty if an operator need not read of it. */
     public Optional<Event> of(BackendVerdictChange change) {
         BackendId id = change.backend().id();
+        statuses.put(id, change.after().status());
         boolean wasHeldDown = heldDown(change.before());
         boolean isHeldDown = heldDown(change.after());
         if (!isHeldDown && wasHeldDown && reportedHeld.ends(id)) {
@@ -43,9 +47,21 @@ public final class HealthEvents {
         };
     }
 
+    /** Returns the event for a copy that its node no longer offers; empty if a health check has reported its absence. */
+    public Optional<Event> withdrawn(BackendId id) {
+        return Optional.of(statuses.getOrDefault(id, Status.UNVERIFIED))
+                .filter(last -> last != Status.ABSENT)
+                .map(last -> Event.info("backend_absent")
+                        .service(id.service())
+                        .backend(id.endpoint())
+                        .change(last.word(), Status.ABSENT.word())
+                        .reason("this copy is no longer offered"));
+    }
+
     /** Forgets backends that are no longer listed. */
     public void retain(Set<BackendId> listed) {
         reportedHeld.retain(listed);
+        statuses.keySet().retainAll(listed);
     }
 
     private static boolean heldDown(BackendVerdict verdict) {
