@@ -52,6 +52,12 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
     }
 
     static Refusal contested(Claim claim, Claim holder, NodeStates nodes) {
+        if (claim.hasRuleOf(holder)
+                && claim.application().equals(holder.application())
+                && !claim.letsInLike(holder)
+                && !nodes.isDead(holder.node())) {
+            return new Refusal(claim, Kind.CONTESTED, Optional.of(holder), unlikeAccess(claim, holder));
+        }
         String remedy = nodes.isDead(holder.node())
                 ? ". " + holder.node()
                         + " is dead, but a protected name does not pass to a container that was there before."
@@ -63,6 +69,17 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                 Optional.of(holder),
                 claim.description() + " has another application at " + claim.host() + " than " + holder.description()
                         + ", which keeps the name" + remedy);
+    }
+
+    private static String unlikeAccess(Claim claim, Claim holder) {
+        Claim open = claim.isGuarded() ? holder : claim;
+        Claim guarded = claim.isGuarded() ? claim : holder;
+        return open.isGuarded()
+                ? "the copies of " + claim.host() + " on " + claim.description() + " and on " + holder.description()
+                        + " differ in their access control: give both the same middleware labels, and run 'docker compose up -d'"
+                : "the copy of " + claim.host() + " on " + open.description() + " lets every client in, unlike that on "
+                        + guarded.description() + ": copy the middleware labels from " + guarded.node() + " to "
+                        + open.node() + ", and run 'docker compose up -d' there";
     }
 
     /** Refuses the part of a claim that is about plain HTTP. */

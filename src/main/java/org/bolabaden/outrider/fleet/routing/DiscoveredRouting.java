@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
@@ -32,6 +33,7 @@ import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The details of a decision on a node with discovery: what its stage has to do, and what the operator is told. Immutable. */
@@ -177,7 +179,14 @@ public final class DiscoveredRouting {
 
     /** Returns how Traefik would reach a login server on the way to the host, if its address has a container's name. */
     public Optional<String> loginRemedy(String host) {
-        return facts.own().traefik().flatMap(read -> new LoginServers(containers(), read.config()).remedyFor(host));
+        Registry files = facts.files().registry();
+        Optional<String> address = Optional.ofNullable(
+                        files.nodes().get(files.nameOf(facts.files().settings().node())))
+                .flatMap(Node::address)
+                .filter(HostName::isAddress);
+        return facts.own()
+                .traefik()
+                .flatMap(read -> new LoginServers(containers(), read.config(), address).remedyFor(host));
     }
 
     /** Returns the routers of this node that no other node serves. */

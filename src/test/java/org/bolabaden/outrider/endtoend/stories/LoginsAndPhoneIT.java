@@ -131,8 +131,8 @@ class LoginsAndPhoneIT {
     @Test
     @Order(1)
     void theLinesForALoginServerThatIsNamedByItsContainerWork() {
-        int published = Integer.parseInt(
-                typed(alder, "ports: \\[\"127.0.0.1:([0-9]+):9091\"] into the Compose file of doorman"));
+        int published = Integer.parseInt(typed(
+                alder, "ports: \\[\"" + alder.privateAddress() + ":([0-9]+):9091\"] into the Compose file of doorman"));
         String label = typed(birch, "label '([^']*named[^']*)'");
 
         alder.serve(published, new LoginServer());
@@ -140,6 +140,9 @@ class LoginsAndPhoneIT {
 
         stranger.awaitStatus(200, birch, member("notes"));
         assertThat(stranger.ask(birch, Sites.url("notes")).status()).isEqualTo(401);
+
+        birch.docker().run("album", GoneSitesIT.rule("album"), "traefik.http.routers.album.middlewares=named", label);
+        stranger.awaitStatus(200, birch, member("album"));
     }
 
     @Test

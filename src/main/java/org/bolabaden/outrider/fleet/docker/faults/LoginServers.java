@@ -17,9 +17,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Says how Traefik reaches a login server whose address has a name that only Docker's networks know. The remedy is a published port,
- * because a container's own address may later belong to another container, which would let everyone in. Pure.
+ * because a container's own address may later belong to another container, which would let everyone in. It is published at the node's
+ * address, so that the same label works on every node. Pure.
  */
-public record LoginServers(List<Container> running, TraefikConfig traefik) {
+public record LoginServers(List<Container> running, TraefikConfig traefik, Optional<String> nodeAddress) {
     private static final String DOCKERS_HOST = "host.docker.internal";
     private static final String LOOPBACK = "127.0.0.1";
     private static final Pattern ADDRESS = Pattern.compile(
@@ -70,13 +71,14 @@ public record LoginServers(List<Container> running, TraefikConfig traefik) {
         }
         String unknown = "Traefik is in the host's network, where Docker does not resolve the name " + name + ". ";
         if (name.equals(DOCKERS_HOST) || server.filter(Container::onHost).isPresent()) {
-            return Optional.of(unknown + change(login, address, LOOPBACK + ":" + port));
+            return Optional.of(
+                    unknown + change(login, address, atNode(port)) + " The auth server must listen at that address.");
         }
         Optional<String> published = server.flatMap(one -> published(one, port));
         if (published.isPresent()) {
             return Optional.of(unknown + change(login, address, published.get()));
         }
-        String at = (server.isPresent() ? LOOPBACK : "PRIVATE_ADDRESS") + ":" + freePort(port);
+        String at = server.isPresent() ? atNode(freePort(port)) : "PRIVATE_ADDRESS:" + freePort(port);
         return Optional.of(unknown + "Write " + PortsLine.line(at, port) + " into the Compose file of " + name
                 + (server.isPresent() ? ". " : ", with the address of its node. ") + change(login, address, at));
     }
@@ -87,11 +89,18 @@ public record LoginServers(List<Container> running, TraefikConfig traefik) {
         return !proxies.isEmpty() && proxies.stream().noneMatch(Container::onHost);
     }
 
-    private static Optional<String> published(Container server, int inside) {
+    private String atNode(int port) {
+        return new Endpoint(nodeAddress.orElse(LOOPBACK), port).toString();
+    }
+
+    private Optional<String> published(Container server, int inside) {
         return server.ports().stream()
                 .filter(port -> port.inside() == inside && port.published() > 0 && !port.udp())
-                .map(port ->
-                        new Endpoint(port.address().isEmpty() ? LOOPBACK : port.address(), port.published()).toString())
+                .filter(port -> port.address().isEmpty()
+                        || nodeAddress.map(port.address()::equals).orElse(true))
+                .map(port -> port.address().isEmpty()
+                        ? atNode(port.published())
+                        : new Endpoint(port.address(), port.published()).toString())
                 .findFirst();
     }
 

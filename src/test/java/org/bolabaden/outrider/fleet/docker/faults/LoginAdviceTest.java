@@ -41,7 +41,7 @@ class LoginAdviceTest {
     private static String remedy(String address, Container... running) {
         Container photos =
                 site("photos", "routers.photos.middlewares=login", "middlewares.login.forwardauth.address=" + address);
-        return new LoginServers(List.of(running), LabelAdapter.read(photos.labels()))
+        return new LoginServers(List.of(running), LabelAdapter.read(photos.labels()), Optional.of("10.8.0.1"))
                 .remedyFor("photos.example.org")
                 .orElse("");
     }
@@ -99,20 +99,26 @@ class LoginAdviceTest {
                 .contains("address=http://10.8.0.1:9092/api/authz/forward-auth'")
                 .doesNotContain("ports:");
         assertThat(remedy("http://doorman:9091/", doorman(true)))
-                .contains("address=http://127.0.0.1:9091/'")
+                .contains("address=http://10.8.0.1:9091/'")
                 .doesNotContain("ports:");
+    }
+
+    @Test
+    void aPortAtLoopbackIsOfNoUseToOtherNodes() {
+        assertThat(remedy("http://doorman:9091/", doorman(false, new Container.Port(9091, 9092, "127.0.0.1", false))))
+                .contains("ports: [\"10.8.0.1:19091:9091\"]", "address=http://10.8.0.1:19091/'");
     }
 
     @Test
     void theSuggestedPortIsNotOneThatIsPublishedAlready() {
         assertThat(remedy("http://doorman", doorman(false, new Container.Port(81, 10080, "", false))))
-                .contains("ports: [\"127.0.0.1:10081:80\"]");
+                .contains("ports: [\"10.8.0.1:10081:80\"]");
     }
 
     @Test
     void anAddressThatMayHoldASecretIsNotRepeated() {
         assertThat(remedy("http://me:sEcReT@doorman:9091/?key=sEcReT", doorman(false)))
-                .contains("replace doorman:9091 by 127.0.0.1:19091")
+                .contains("replace doorman:9091 by 10.8.0.1:19091")
                 .doesNotContain("sEcReT");
     }
 
