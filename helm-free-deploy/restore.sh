@@ -45,7 +45,7 @@ done
 [ -n "$FILE" ] || die "which backup? For example: sudo $0 node1.tar.gz"
 [ "$(id -u)" -eq 0 ] || die "has to be root: sudo $0 $FILE"
 read_backup "$FILE"
-FORMER=${BACKUP[NODE_ADDRESS]}
+FORMER=${BACKUP[NODE_ADDRESS]} PUBLIC=${GIVEN[PUBLIC_ADDRESS]:-} LOST=''
 
 own_address() {
     if has_address "$FORMER"; then
@@ -65,7 +65,6 @@ settle_restored() {
     SETTINGS[DOCKER_ADDRESS]=''
     ADDRESS=${GIVEN[NODE_ADDRESS]:-$(own_address)}
     check_family "$FORMER" "$ADDRESS"
-    check_public_address "$ADDRESS" "${GIVEN[PUBLIC_ADDRESS]:-}"
     if [ "$ADDRESS" != "$FORMER" ]; then follow_address "$FORMER" "$ADDRESS"; fi
     GIVEN[NODE]=${BACKUP[NODE]} GIVEN[NODE_ADDRESS]=$ADDRESS GIVEN[DOMAIN]=${BACKUP[DOMAIN]}
     GIVEN[NODES]=${GIVEN[NODES]:-$(with_address "${BACKUP[NODES]}" "${BACKUP[NODE]}" "$ADDRESS")}
@@ -95,15 +94,43 @@ check_this_host() {
     "$HERE/bootstrap.sh" --check --no-input "${options[@]}" --set DNS=none
 }
 
+check_published() {
+    LOST=$(lost_addresses "$FILE" has_address)
+    check_public_address "$LOST" "$PUBLIC"
+}
+
+# A host that has kept one public address is taken to have kept the other too.
+republish() {
+    local address
+    if [ -z "$PUBLIC" ] || published_addresses "$FILE" | grep -ixF -- "$PUBLIC" >/dev/null; then return; fi
+    rewrite "$WORK/etc/watcher.yaml" outrider_alone node publish "$PUBLIC"
+    for address in $LOST; do
+        if [[ $address == *:* && $PUBLIC != *:* || $address != *:* && $PUBLIC == *:* ]]; then
+            warn "the lost host's $address is no longer published: add this host's to dns.address in $ETC/watcher.yaml"
+        else
+            readdress_yaml "$WORK/etc/watcher.yaml" "$address" "$PUBLIC"
+        fi
+    done
+}
+
+# The owner's own files may mean something else by an address, so they are only named.
+name_lost_addresses() {
+    local address file
+    for address in $FORMER $LOST; do
+        if [ "$address" = "$PUBLIC" ] || has_address "$address"; then continue; fi
+        while IFS= read -r file; do
+            warn "$file still has the lost host's $address: correct it, and run: sudo $BUNDLE/bootstrap.sh"
+        done < <(grep -lswF -- "$address" "$ETC"/{traefik/traefik.yml,haproxy/base.cfg,watcher.yaml,compose.override.yaml})
+    done
+}
+
 readdress_backup() {
-    local file public=${BACKUP[PUBLIC_ADDRESS]} docker=${BACKUP[DOCKER_ADDRESS]:-none}
+    local file docker=${BACKUP[DOCKER_ADDRESS]:-none}
     if [[ $docker != @(none|"$FORMER"|"${SETTINGS[DOCKER_ADDRESS]}") ]] && has_docker_address; then
         readdress_yaml "$WORK/etc/watcher.yaml" "$docker" "${SETTINGS[DOCKER_ADDRESS]}"
         GIVEN[DOCKER_ADDRESS]=${SETTINGS[DOCKER_ADDRESS]}
     fi
-    if [ -n "$public" ] && [ "$public" != "$FORMER" ] && [ "$public" != "${SETTINGS[PUBLIC_ADDRESS]}" ]; then
-        readdress_yaml "$WORK/etc/watcher.yaml" "$public" "${SETTINGS[PUBLIC_ADDRESS]}"
-    fi
+    republish
     if has_profile redis && { [ "$ADDRESS" != "$FORMER" ] || is_sent_by_fleet; }; then
         readdress_redis "$WORK/state" "$FORMER" "$ADDRESS" "${GIVEN[REDIS_PRIMARY]:-$ADDRESS}"
     fi
@@ -134,6 +161,7 @@ unpack() {
     local part
     tar -C "$WORK" --numeric-owner -xpzf - <"$FILE"
     if is_sent_by_fleet; then
+        if has_profile redis; then follow_redis_password "$WORK/state" "$WORK/etc/secrets/redis_password" "$ETC/secrets/redis_password"; fi
         rm -rf "$WORK/etc/registry" "$WORK"/state/outrider/{registry,distribution}
         (cd "$WORK/etc" && xargs -r -d '\n' rm -f --) <"$ETC/.brought"
     fi
@@ -158,6 +186,7 @@ else
     check_sources
     check_fleet_is_gone
     check_this_host
+    check_published
     say "$(if [ $DRY = yes ]; then echo would; else echo will; fi) restore ${SETTINGS[NODE]} at $ADDRESS from $FILE"
     if [ $DRY = yes ]; then exit; fi
     umask 022
@@ -166,7 +195,10 @@ else
     draft_compose_env
     trap 'remove_compose_draft; rm -rf "$WORK"' EXIT
     trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
-    if ! is_built; then must "Outrider's image cannot be had" build_images; fi
+    if ! is_built; then
+        must "Outrider's image cannot be had" build_images
+        check_published
+    fi
     must "the backup cannot be unpacked" unpack
 fi
 if [ $DRY = yes ]; then exit; fi
@@ -175,6 +207,7 @@ if [ $START = no ]; then
     exit
 fi
 "$HERE/bootstrap.sh" --no-input
+name_lost_addresses
 say "${SETTINGS[NODE]} is restored; start your own containers again"
 if [ "$ADDRESS" != "$FORMER" ] && ! registry_travels && [ "$(node_count)" -gt 1 ]; then
     say "write $ADDRESS in place of $FORMER into your services.yaml, and run on each other node: sudo $BUNDLE/bootstrap.sh --nodes '${SETTINGS[NODES]}'"

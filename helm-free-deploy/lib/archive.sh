@@ -21,10 +21,22 @@ read_backup() { # FILE
     refuse_downgrade "the backup of ${BACKUP[NODE]}" "${BACKUP[VERSION]}" "$(version_of "$HERE")"
 }
 
+# Prints the addresses that the backup's watcher.yaml has for the node's DNS records. It prints none until Outrider's image is there.
+published_addresses() { # FILE
+    keys_of "$(tar -xzOf "$1" etc/watcher.yaml)" | sed -nE 's/^dns: address: (static: )?([0-9A-Fa-f.:]+)$/\2/p'
+}
+
+# Prints those of them that the new host lacks. The node's private address is replaced anyway.
+lost_addresses() { # FILE COMMAND THAT TELLS WHETHER THE HOST HAS AN ADDRESS...
+    local address
+    for address in $(published_addresses "$1"); do
+        if [ "$address" != "${BACKUP[NODE_ADDRESS]}" ] && ! "${@:2}" "$address" </dev/null; then echo "$address"; fi
+    done
+}
+
 # A node that keeps its own DNS record would publish the public address of the host that is gone.
-check_public_address() { # NEW ADDRESS GIVEN PUBLIC ADDRESS
-    local public=${BACKUP[PUBLIC_ADDRESS]}
-    if [ -n "$public" ] && [ -z "$2" ] && [ "$1" != "${BACKUP[NODE_ADDRESS]}" ] && [ "$public" != "${BACKUP[NODE_ADDRESS]}" ]; then
-        die "nothing was changed: ${BACKUP[NODE]} had the public address $public. Give that of the new host by --public-address"
+check_public_address() { # LOST ADDRESSES GIVEN PUBLIC ADDRESS
+    if [ -n "$1" ] && [ -z "$2" ]; then
+        die "nothing was changed: ${BACKUP[NODE]} publishes $(words "$1") in DNS. Repeat this with --public-address and the new host's public address, even if that is the same"
     fi
 }

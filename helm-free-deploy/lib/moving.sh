@@ -59,3 +59,25 @@ readdress_redis() { # STATE DIRECTORY FORMER NEW PRIMARY
     rewrite "$1/sentinel/sentinel.conf" with_redis_address "${@:2}"
     rewrite "$1/redis/redis.conf" with_redis_address "${@:2}"
 }
+
+# Filters redis.conf or sentinel.conf, which have a password in quotes, bare, or as its hash.
+with_redis_password() { # FORMER NEW
+    local line former new quoted
+    former=$(printf %s "$1" | sha256sum) new=$(printf %s "$2" | sha256sum)
+    quoted=${2//\\/\\\\} quoted=${quoted//\"/\\\"}
+    while IFS= read -r line; do
+        if [[ $line =~ ^(requirepass|masterauth|sentinel\ sentinel-pass|sentinel\ auth-pass\ redis-main)\ (.*) ]] &&
+            [ "${BASH_REMATCH[2]//[\"\\]/}" = "${1//[\"\\]/}" ]; then
+            line="${BASH_REMATCH[1]} \"$quoted\""
+        fi
+        printf '%s\n' "${line/" #${former:0:64}"/" #${new:0:64}"}"
+    done
+}
+
+# The fleet may have changed Redis' password since the backup, as after a theft.
+follow_redis_password() { # STATE DIRECTORY FORMER PASSWORD'S FILE NEW PASSWORD'S FILE
+    local file
+    for file in redis/redis sentinel/sentinel; do
+        rewrite "$1/$file.conf" with_redis_password "$(head -n 1 "$2")" "$(head -n 1 "$3")"
+    done
+}

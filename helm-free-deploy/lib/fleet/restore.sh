@@ -28,7 +28,6 @@ settle_restored_node() { # TARGET NAME
         check_family "${BACKUP[NODE_ADDRESS]}" "$address"
         MEMBERS=$(with_address "$MEMBERS" "$2" "$address")
     fi
-    check_public_address "$address" "${WISHED[PUBLIC_ADDRESS]:-}"
     WISHED[NODE]=$2 WISHED[PROFILES]=${BACKUP[PROFILES]}
     settle_new_node "$1"
     for key in DOMAIN ACME_EMAIL; do NEW[$key]=${BACKUP[$key]}; done
@@ -62,6 +61,7 @@ restore_node() { # FILE TARGET
     check_backups_fleet
     meet_host "$2"
     check_node_is_lost "$2" "$name"
+    check_public_address "$(lost_addresses "$1" call_on "$2" has_address)" "${WISHED[PUBLIC_ADDRESS]:-}"
     settle_restored_node "$2" "$name"
     make_new_options
     reach_living_members "$name"
@@ -80,7 +80,8 @@ restore_node() { # FILE TARGET
     [ "$FAILED" -eq 0 ] || exit 1
     say "$name is restored at ${NEW[NODE_ADDRESS]}; start your own containers there again"
     say_what_was_down "$name"
-    if [ "${BACKUP[DNS]}" = none ]; then say "in DNS, put this host's public address in place of the lost one's"; fi
+    grep -F "the lost host's" "$WORK/start" || true
+    if [ "${BACKUP[DNS]}" = none ] && [ -z "$(published_addresses "$1")" ]; then say "in DNS, put this host's public address in place of the lost one's"; fi
     pass_on_traefik_reports "${LIVING[@]}"
     pass_on_traefik_report "$name" "$WORK/start"
 }

@@ -24,6 +24,14 @@ final class InstallerHosts implements AutoCloseable {
     static final String BOOTSTRAP = "/run/checkout/helm-free-deploy/bootstrap.sh --no-input --domain example.org"
             + " --email admin@example.org --authority https://localhost:9/directory --image example.org/outrider-edge:1";
 
+    /** Has a node publish a fixed address. Its name server is a closed port. */
+    static final String PUBLISH = """
+            echo 'key "outrider" { algorithm hmac-sha256; secret "b3V0cmlkZXIncyBrZXkgZm9yIGEgdGVzdCBvZiBETlM="; };' |
+                install -m 640 -g 65532 /dev/stdin /etc/bolabaden/secrets/dns_key
+            echo 'dns: {provider: rfc2136, server: "127.0.0.1:9", zone: example.org, key_file: /etc/bolabaden/secrets/dns_key,
+              names: [example.org], address: {static: [198.51.100.11, "2001:db8::11"]}}' >>/etc/bolabaden/watcher.yaml
+            """;
+
     private final Path directory;
     private final Path key;
     private final List<Path> logs = new CopyOnWriteArrayList<>();

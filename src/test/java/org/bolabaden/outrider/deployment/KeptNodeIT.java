@@ -59,6 +59,7 @@ class KeptNodeIT {
     private static void itIsRestoredAtAnotherAddress(Host host) {
         String secrets = "cat /etc/bolabaden/secrets/{api,peers}_token";
         String before = host.sh(secrets);
+        host.sh(InstallerHosts.PUBLISH);
         host.sh("""
                 outrider backup /run/node.tar.gz
                 [ "$(stat -c %%a /run/node.tar.gz)" = 600 ]
@@ -73,8 +74,11 @@ class KeptNodeIT {
         host.sh("""
                 outrider uninstall --yes --purge
                 ip address flush eth0; ip address add 10.99.0.31/24 dev eth0
-                /run/scripts/restore.sh /run/node.tar.gz
                 """);
+        String restore = "/run/scripts/restore.sh /run/node.tar.gz ";
+        assertThat(host.tries(restore).said()).contains("nothing was changed", "--public-address");
+        assertThat(host.sh(restore + "--public-address 198.51.100.14")).contains("2001:db8::11 is no longer published");
+        assertThat(host.sh(FILES)).contains("static: [198.51.100.14]");
 
         assertOnlyAt(host, "10.99.0.31");
         assertThat(host.sh(secrets)).isEqualTo(before);

@@ -54,6 +54,7 @@ class LongKeptFleet {
     }
 
     private static void theFirstHostIsRestored(Host first, Host second, Host spare) {
+        first.sh(InstallerHosts.PUBLISH);
         second.sh("ssh 10.99.0.11 outrider backup - >/run/node1.tar.gz");
         String restore = "outrider restore /run/node1.tar.gz ssh://root@10.99.0.13:2222";
         assertThat(second.tries(restore).said()).contains("node1.example.org still answers at 10.99.0.11");
@@ -63,7 +64,8 @@ class LongKeptFleet {
         second.sh("echo '# Written after the backup' >>/etc/bolabaden/services.yaml");
         second.sh("sed -i 's/level: INFO/level: WARN/' /etc/bolabaden/traefik/traefik.yml");
 
-        assertThat(second.sh(restore))
+        assertThat(second.tries(restore).said()).contains("nothing was changed", "--public-address");
+        assertThat(second.sh(restore + " --public-address 198.51.100.14"))
                 .contains("node1.example.org is restored at 10.99.0.13", "Before the restore it said:");
 
         assertAgree("10.99.0.13", "10.99.0.11", second, spare);
@@ -71,6 +73,10 @@ class LongKeptFleet {
                 .contains("level: WARN");
         assertThat(spare.sh("cat /etc/bolabaden/{services.yaml,compose.override.yaml}"))
                 .contains("# Written after the backup", "ours");
+        assertThat(spare.sh("docker restart bolabaden-outrider-1; cat /etc/bolabaden/watcher.yaml"))
+                .contains("198.51.100.14")
+                .doesNotContain("198.51.100.11", "2001:db8::11");
+        assertAgree("10.99.0.13", "10.99.0.11", second, spare);
     }
 
     private static void assertAgree(String address, String former, Host... hosts) {

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
             SettingsFilesCommand.Translate.class,
             SettingsFilesCommand.Review.class,
             YamlFilterCommand.Keys.class,
+            YamlFilterCommand.Publish.class,
             YamlFilterCommand.Readdress.class
         })
 public final class NodeCommand extends BaseCommand {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.edit.AddressChange;
+import org.bolabaden.outrider.config.registry.edit.PublishedAddress;
 import org.bolabaden.outrider.config.registry.edit.YamlKeys;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
@@ -59,6 +60,17 @@ abstract class YamlFilterCommand extends BaseCommand {
         @Override
         String filter(String file) {
             return new AddressChange(from, to).in(file);
+        }
+    }
+
+    @Command(name = "publish", hidden = true, description = "Prints watcher.yaml with another address in dns.address.")
+    static final class Publish extends YamlFilterCommand {
+        @Parameters(index = "0", paramLabel = "ADDRESS")
+        String address = "";
+
+        @Override
+        String filter(String file) {
+            return PublishedAddress.set(file, address);
         }
     }
 }

@@ -6,11 +6,15 @@ import static org.bolabaden.outrider.endtoend.rig.Reports.eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.deployment.ManualSection;
 import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.bolabaden.outrider.endtoend.rig.Installer;
+import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.YamlFile;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SentinelPasswordIT {
     private static final String STEP = InstalledNode.STATE + "/bundle/helm-free-deploy/protect-sentinels.sh";
 
+    private static final String SECRET = InstalledNode.ETC + "/secrets/redis_password";
+
     private final Installer installer = new Installer().with("--profiles=edge redis");
+    private String password = installer.redisPassword();
     private Fleet fleet;
     private FleetNode first;
 
@@ -41,10 +48,37 @@ class SentinelPasswordIT {
     }
 
     @Test
-    void aNewFleetIsProtected() {
+    void aNewFleetIsProtectedAndAStolenPasswordStaysOutAfterARestartAndARestore() {
         start();
-
         assertProtected();
+        InstalledNode restored = fleet.node(3).installed();
+        String files = "cd '%s'; ".formatted(restored.path(InstalledNode.STATE));
+        shell(files
+                + "tar -cf backup.tar redis/redis.conf sentinel/sentinel.conf; cp '%s' stolen"
+                        .formatted(restored.path(SECRET)));
+
+        changeThePassword();
+        for (FleetNode node : fleet.nodes().subList(1, 3)) {
+            List<Daemon> programs = Stream.of("redis", "sentinel")
+                    .map(node.installed()::program)
+                    .toList();
+            programs.forEach(Daemon::stop);
+            if (node.installed().equals(restored)) {
+                assertThat(shell(files
+                                + "tar -xpf backup.tar; . bundle/helm-free-deploy/lib/moving.sh; follow_redis_password . stolen '%s'"
+                                        .formatted(restored.path(SECRET))))
+                        .isEmpty();
+            }
+            programs.forEach(Daemon::start);
+        }
+        awaitSentinels();
+
+        for (FleetNode node : fleet.nodes()) {
+            assertThat(List.of(6380, 26379))
+                    .allSatisfy(port -> assertThat(
+                                    shell(client(node, port).replace(password, installer.redisPassword()) + " PING"))
+                            .contains("NOAUTH"));
+        }
         assertAFailoverKeeps(0);
     }
 
@@ -74,6 +108,18 @@ class SentinelPasswordIT {
         fleet.nodes().forEach(node -> node.installed().program("sentinel").restart());
         awaitSentinels();
         assertAFailoverKeeps(answers.size());
+    }
+
+    private void changeThePassword() {
+        List<String> steps = ManualSection.STOLEN_NODE.steps();
+        String said = typeOn(first, steps.getFirst().replace("10.8.0.", "10.99.0.1"));
+        password = Operator.printed(said, "^(?:OK\n){21}NEW=(\\w+)");
+        fleet.nodes().forEach(node -> typeOn(node, "NEW=" + password + "\n" + steps.getLast()));
+    }
+
+    private String typeOn(FleetNode node, String step) {
+        return shell(step.replace("sudo ", "")
+                .replace(SECRET, node.installed().path(SECRET).toString()));
     }
 
     private void start() {
@@ -112,8 +158,7 @@ class SentinelPasswordIT {
     }
 
     private String client(FleetNode node, int port) {
-        return "REDISCLI_AUTH=%s redis-cli -h %s -p %d"
-                .formatted(installer.redisPassword(), node.privateAddress(), port);
+        return "REDISCLI_AUTH=%s redis-cli -h %s -p %d".formatted(password, node.privateAddress(), port);
     }
 
     private String shell(String script) {
