@@ -32,7 +32,7 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
         for (WaitLimit left = limit; !left.isOver(); ) {
             Optional<UnreadyContainer> unready = containers.unready();
             boolean checked = passes(passed, begin);
-            if (unready.isEmpty() && page.passes() && checked) {
+            if (unready.isEmpty() && page.passes() && checked && page.passesNow()) {
                 return Optional.empty();
             }
             Thread.sleep(POLL);
@@ -65,7 +65,7 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
                         >= PROOFS)
                 .toList();
         return target.services().stream()
-                .allMatch(service -> count(proven, service) >= count(target.backends(), service));
+                .allMatch(service -> count(proven, service) >= Math.max(1, count(target.backends(), service)));
     }
 
     private static long count(List<ServiceJson.Backend> backends, ServiceJson.Service service) {
@@ -109,7 +109,7 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (backends.isEmpty()) {
-            return "this node does not have it any more";
+            return "its container has exited, or lacks its labels; read 'docker compose logs'";
         }
         return faults.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : faults;
     }

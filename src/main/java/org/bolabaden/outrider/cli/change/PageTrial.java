@@ -36,10 +36,13 @@ final class PageTrial {
 
     /** Returns true if the new container serves. It asks at most every two seconds, since the application may be starting. */
     boolean passes() {
-        if (next.hasPassed()) {
-            fault = sites.stream().flatMap(site -> faultOf(site).stream()).findFirst();
-            next = Deadline.after(PAUSE);
-        }
+        return next.hasPassed() ? passesNow() : fault.isEmpty();
+    }
+
+    /** Asks at once. An earlier result may be of a time when the node had no container to ask. */
+    boolean passesNow() {
+        fault = sites.stream().flatMap(site -> faultOf(site).stream()).findFirst();
+        next = Deadline.after(PAUSE);
         return fault.isEmpty();
     }
 

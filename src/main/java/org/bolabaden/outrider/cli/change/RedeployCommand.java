@@ -10,6 +10,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,7 +62,8 @@ public final class RedeployCommand extends BaseCommand {
                 name,
                 sidecar.list("/api/v1/services", ServiceJson.Service.class),
                 sidecar.get("/api/v1/discovered", DiscoveredJson.Discovered.class)
-                        .applications());
+                        .applications(),
+                LeftDrains.of(sidecar.list("/api/v1/drains", DrainsJson.Drain.class), settings.node()));
         List<String> alone = target.alone();
         boolean goOn = anyway || alone.isEmpty() || agreed(terminal, String.join(", ", alone));
         if (!goOn) {

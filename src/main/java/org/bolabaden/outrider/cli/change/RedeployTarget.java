@@ -15,11 +15,13 @@ import org.bolabaden.outrider.report.api.json.ServiceJson;
  * The local backends that are unavailable while a container is replaced, across all services that the container serves.
  * This class does no I/O.
  *
- * @param services the services, each with a backend on this node
+ * @param name what the user has called it
+ * @param services the services that the container serves, or served until it crashed
  * @param routers the routers of the local Traefik that lead to the container; empty if it was not found by Traefik
  *     labels
+ * @param leftOut the backends that an earlier redeployment has left drained
  */
-record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) {
+record RedeployTarget(String name, List<ServiceJson.Service> services, List<String> routers, List<String> leftOut) {
     private static final int MOST_SHOWN = 10;
 
     /** An application or service that the user's name may refer to, with all of its names. */
@@ -54,7 +56,10 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
      * @throws IOException when the name matches nothing on this node, or several things; the message lists the choices
      */
     static RedeployTarget find(
-            String name, List<ServiceJson.Service> services, List<DiscoveredJson.Application> applications)
+            String name,
+            List<ServiceJson.Service> services,
+            List<DiscoveredJson.Application> applications,
+            LeftDrains left)
             throws IOException {
         List<Candidate> all = candidates(services, applications);
         List<Candidate> found = all.stream().filter(one -> one.isCalled(name)).toList();
@@ -62,10 +67,19 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
             found = all.stream().filter(one -> one.begins(name)).toList();
         }
         List<Candidate> here = found.stream().filter(Candidate::isHere).toList();
-        if (here.size() > 1) {
-            throw new IOException("'" + name + "' could be " + names(here) + ": say which");
+        List<Candidate> meant = here.isEmpty() ? found : here;
+        if (meant.size() > 1
+                && (!here.isEmpty() || left.backends(name, Set.of()).isEmpty())) {
+            throw new IOException("'" + name + "' could be " + names(meant) + ": say which");
         }
-        if (here.isEmpty()) {
+        List<ServiceJson.Service> named = meant.size() == 1 ? meant.getFirst().services() : List.of();
+        List<String> leftOut = left.backends(
+                name, named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet()));
+        List<ServiceJson.Service> own = services.stream()
+                .filter(service -> (named.contains(service) && !runsOnlyElsewhere(service))
+                        || leftOut.stream().map(LeftDrains::service).anyMatch(service.name()::equals))
+                .toList();
+        if (own.isEmpty()) {
             throw new IOException(
                     found.isEmpty()
                             ? "nothing on this node is called '" + name + "'; it has "
@@ -73,13 +87,14 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
                                             .filter(Candidate::isHere)
                                             .toList())
                             : names(found) + " does not run on this node but on " + nodes(found)
-                                    + ": redeploy it there");
+                                    + ": redeploy it there. To start a stopped copy here, run your command without redeploy");
         }
         return new RedeployTarget(
-                here.getFirst().services().stream()
-                        .filter(service -> service.backends().stream().anyMatch(ServiceJson.Backend::local))
-                        .toList(),
-                here.getFirst().routers());
+                name, own, here.isEmpty() ? List.of() : here.getFirst().routers(), leftOut);
+    }
+
+    private static boolean runsOnlyElsewhere(ServiceJson.Service service) {
+        return !service.backends().isEmpty() && service.backends().stream().noneMatch(ServiceJson.Backend::local);
     }
 
     private static List<Candidate> candidates(
@@ -142,7 +157,7 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
                 .toList();
     }
 
-    /** Returns the services that no other node serves now. Their clients would get errors during the replacement. */
+    /** Returns the services that only this node serves now. Their clients would get errors during the replacement. */
     List<String> alone() {
         return services.stream()
                 .filter(service -> service.primary().isEmpty())

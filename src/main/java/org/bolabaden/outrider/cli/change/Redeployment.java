@@ -29,8 +29,6 @@ final class Redeployment {
     /** The drain expires after this time, so that the container gets clients again even if this program is killed. */
     private static final String LONGEST_DRAIN = "30m";
 
-    /** The reason of the drain that keeps a broken release out. The next redeployment takes it over. */
-    private static final String BROKEN = "its release failed in a redeploy";
     /**
      * The time for a drain to reach Traefik: Outrider writes the file at most every 2 s, and Traefik loads it at most
      * every 2 s.
@@ -51,7 +49,7 @@ final class Redeployment {
     private final Manner options;
     private final String name;
     private final List<String> drained = new ArrayList<>();
-    private final List<String> brokenBefore = new ArrayList<>();
+
     private boolean begun;
 
     /**
@@ -105,9 +103,10 @@ final class Redeployment {
         List<String> alone = target.alone();
         for (ServiceJson.Backend backend : target.backends()) {
             String one = RedeployTarget.id(backend);
-            if (before.containsKey(one) && before.get(one).reason().equals(Optional.of(BROKEN))) {
-                brokenBefore.add(one);
-            } else if (before.containsKey(one)) {
+            if (target.leftOut().contains(one)) {
+                continue;
+            }
+            if (before.containsKey(one)) {
                 terminal.say(one + " is drained already, and stays so");
             } else if (!alone.contains(backend.service())) {
                 drain(one);
@@ -175,7 +174,8 @@ final class Redeployment {
     private int replace(List<String> command, String typed) throws Exception {
         RedeployVisitors visitors = RedeployVisitors.fromNow(sidecar, target);
         AnswerWait answer = new AnswerWait(sidecar, target, containers, new PageTrial(sidecar, target));
-        Optional<String> goodImage = containers.image().filter(_ -> brokenBefore.isEmpty());
+        Optional<String> goodImage =
+                containers.image().filter(_ -> target.leftOut().isEmpty());
         terminal.say("$ " + typed);
         Process process = new ProcessBuilder(command).inheritIO().start();
         begun = true;
@@ -186,7 +186,7 @@ final class Redeployment {
 
         Optional<Duration> failedAfter = ProgressMessage.during(
                 terminal, "waiting until " + name + " answers", () -> answer.failsAfter(options.limit()));
-        drained.addAll(brokenBefore);
+        drained.addAll(target.leftOut());
         if (failedAfter.isEmpty()) {
             undrain();
             terminal.say(terminal.good(name + " answers" + (drained.isEmpty() ? "" : ", and is back")));
@@ -196,7 +196,8 @@ final class Redeployment {
                 name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble()));
         keepOut();
         terminal.say("to go back, undo your change"
-                + goodImage.map(image -> " (the image was " + image + ")").orElse("") + ", and repeat this command");
+                + goodImage.map(image -> " (the image was " + image + ")").orElse("")
+                + (drained.isEmpty() ? ", and run: " + typed : ", and repeat this command"));
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
     }
 
@@ -207,7 +208,9 @@ final class Redeployment {
         }
         try {
             for (String one : drained) {
-                sidecar.put(path(one), JsonNodeFactory.instance.objectNode().put("reason", BROKEN));
+                sidecar.put(
+                        path(one),
+                        JsonNodeFactory.instance.objectNode().put("reason", LeftDrains.reason(target.name())));
             }
             terminal.say("it stays out on this node; to let it in as it is: " + undrainCommands());
         } catch (SidecarClient.RefusedException refused) {

@@ -266,14 +266,19 @@ final class NodeCauses {
         String name = about.node().map(words::node).orElse(target);
         List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
         boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
+        boolean broken = drain.reason().orElse("").startsWith(UpdateGrace.BROKEN_RELEASE);
         return new Cause(
                 CauseKind.DRAIN,
                 target + " by " + drain.by(),
-                Condition.PLANNED,
+                broken ? Condition.TROUBLE : Condition.PLANNED,
                 name + " is drained" + (stopped ? " and stopped" : ""),
                 drain.reason().orElse(""),
                 "",
-                "'outrider undrain " + name + "' ends the drain.",
+                broken
+                        ? "On " + drain.by()
+                                + ", undo your change and repeat the redeploy. If you have fixed it another way, type 'outrider undrain "
+                                + name + "'."
+                        : "'outrider undrain " + name + "' ends the drain.",
                 drain.since(),
                 about,
                 List.of());

@@ -26,6 +26,9 @@ public record UpdateGrace(Set<String> containers, Set<String> updating, Set<Stri
     /** The reason of the drains that {@code outrider redeploy} makes. */
     public static final String REDEPLOY = "redeploy";
 
+    /** How the reason of the drains begins that keep a broken release out. The next redeployment takes them over. */
+    public static final String BROKEN_RELEASE = "its release failed in a redeploy";
+
     private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 
     /** Finds what waits in a verdict on those facts. */

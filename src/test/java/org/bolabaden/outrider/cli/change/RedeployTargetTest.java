@@ -6,10 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.client.Json;
+import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson.Application;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which backends are taken out while a container is replaced. */
 class RedeployTargetTest {
@@ -41,7 +47,7 @@ class RedeployTargetTest {
     }
 
     private RedeployTarget find(String name) throws IOException {
-        return RedeployTarget.find(name, services, applications);
+        return RedeployTarget.find(name, services, applications, new LeftDrains(List.of()));
     }
 
     private List<String> taken(String name) throws IOException {
@@ -71,11 +77,48 @@ class RedeployTargetTest {
     @Test
     void whatIsNotHereOrNotClearIsSaidWithWhatThereIs() {
         assertThatThrownBy(() -> find("wiki"))
-                .hasMessage("wiki.example.org does not run on this node but on node2: redeploy it there");
+                .hasMessageStartingWith("wiki.example.org does not run on this node but on node2: redeploy it there");
         assertThatThrownBy(() -> find("forum"))
                 .hasMessageStartingWith("nothing on this node is called 'forum'; it has shop.example.org, ");
         assertThatThrownBy(() -> RedeployTarget.find(
-                        "a", List.of(service("a.example.org", "node1"), service("a.example.net", "node1")), List.of()))
+                        "a",
+                        List.of(service("a.example.org", "node1"), service("a.example.net", "node1")),
+                        List.of(),
+                        new LeftDrains(List.of())))
                 .hasMessage("'a' could be a.example.org, a.example.net: say which");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store-web", "shop", "cart.example.org"})
+    void aCrashedContainerIsFoundByTheDrainsThatItsRedeploymentLeft(String name) throws IOException {
+        List<DrainsJson.Drain> drains = List.of(
+                failed("shop", "node1", "store-web"),
+                failed("cart", "node1", "store-web"),
+                failed("shop", "node3", "store-web"),
+                failed("blog", "node1", "blog"));
+        List<Service> elsewhere = Stream.of("shop", "cart", "blog")
+                .map(site -> service(site + ".example.org", "node2"))
+                .toList();
+
+        RedeployTarget target =
+                RedeployTarget.find(name, elsewhere, List.of(), LeftDrains.of(drains, new NodeName("node1")));
+
+        assertThat(target.services()).isEqualTo(elsewhere.subList(0, 2));
+        assertThat(target.leftOut()).containsExactly("shop.example.org/node1:80", "cart.example.org/node1:80");
+    }
+
+    private static DrainsJson.Drain failed(String site, String node, String typed) throws IOException {
+        return Json.read(
+                new ObjectMapper()
+                        .valueToTree(Map.of(
+                                "target",
+                                site + ".example.org/" + node + ":80",
+                                "kind",
+                                "backend",
+                                "by",
+                                node,
+                                "reason",
+                                LeftDrains.reason(typed))),
+                DrainsJson.Drain.class);
     }
 }
