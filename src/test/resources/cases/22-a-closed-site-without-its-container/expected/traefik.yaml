@@ -9,7 +9,7 @@ http:
     ":maintenance:wiki.example.org":
       rule: "((HostRegexp(`^wiki[.]example[.]org[.]?$`)) && !(Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)) && !(Header(`X-Outrider-Hop`, `2`) && HeaderRegexp(`User-Agent`, `^outrider/`) && (Header(`Proxy-Authenticate`, `Outrider 0000000000000000000000000642126f`) || Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421270`) || Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421271`)))) && (Host(`default.outrider.invalid`) || !Host(`default.outrider.invalid`))"
       service: ":maintenance:wiki.example.org"
-      middlewares: [":maintenance", ":maintenance:wiki.example.org"]
+      middlewares: [":maintenance-headers:wiki.example.org", ":maintenance:wiki.example.org"]
       priority: 2147482747
       entryPoints: ["websecure"]
       tls: {}
@@ -17,7 +17,7 @@ http:
     ":maintenance:wiki.example.org:1":
       rule: "(Host(`wiki.example.org`)) && !(Method(`GET`) && PathRegexp(`^/[.]well-known/acme-challenge/[A-Za-z0-9_-]+$`)) && !(Header(`X-Outrider-Hop`, `2`) && HeaderRegexp(`User-Agent`, `^outrider/`) && (Header(`Proxy-Authenticate`, `Outrider 0000000000000000000000000642126f`) || Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421270`) || Header(`Proxy-Authenticate`, `Outrider 00000000000000000000000006421271`)))"
       service: ":maintenance:wiki.example.org"
-      middlewares: [":maintenance", ":maintenance:wiki.example.org"]
+      middlewares: [":maintenance-headers:wiki.example.org", ":maintenance:wiki.example.org"]
       priority: 2147482747
       entryPoints: ["web"]
     ":catchall":
@@ -58,8 +58,11 @@ http:
       redirectScheme:
         scheme: https
         permanent: false
-    ":maintenance":
+    ":maintenance-headers:wiki.example.org":
       headers:
+        # An entry point's own error page replaces Outrider's, and gets the message by this header.
+        customRequestHeaders:
+          X-Outrider-Maintenance: "We are back at 14:00."
         customResponseHeaders:
           Retry-After: "120"
           Cache-Control: "no-store"

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonCommand;
@@ -49,9 +50,8 @@ public final class DrainCommand extends JsonCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            defaultValue = "60s",
-            description = "How long to wait (default: ${DEFAULT-VALUE})")
-    private String timeout = "60s";
+            description = "How long to wait (default: 60s, and 2m for a closed site)")
+    private @Nullable String timeout;
 
     @Option(names = "--force", description = "Drain even the last healthy backend of a service, or a primary")
     private boolean force;
@@ -62,16 +62,19 @@ public final class DrainCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        Duration waitLimit = DurationText.parse(timeout)
-                .orElseThrow(() -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
+        Optional<Duration> waitLimit = Optional.ofNullable(timeout)
+                .map(text -> DurationText.parse(text)
+                        .orElseThrow(
+                                () -> misused("--timeout is '" + text + "', expected a duration such as 60s or 5m")));
         SidecarClient sidecar = sidecar();
         DrainsJson.Drain drain = Json.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
         drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
         if (!json()) {
             terminal.say(DrainText.sentence(drain));
+            DrainText.look(drain).ifPresent(terminal::say);
         }
         DrainWait.Outcome outcome = wait
-                ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit)
+                ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit.orElse(DrainWait.usualLimit(drain)))
                 : new DrainWait.Outcome(drain, true);
         return tell(outcome.drain(), outcome.done(), said -> {});
     }

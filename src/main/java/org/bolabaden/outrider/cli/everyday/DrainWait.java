@@ -2,10 +2,12 @@ package org.bolabaden.outrider.cli.everyday;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.DrainText;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 
 /**
@@ -25,16 +27,25 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
      */
     record Outcome(Drain drain, boolean done) {}
 
+    /** The wait for a closed site may last until Traefik ends its idle connections, which it keeps for 90 s. */
+    static Duration usualLimit(Drain drain) {
+        return Duration.ofMinutes(drain.closes().isPresent() ? 2 : 1);
+    }
+
     /** Waits at most for the timeout, even across a restart of the sidecar. The drain stays in force in any case. */
     Outcome until(Drain started, Duration timeout) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        Drain drain = started;
+        Drain drain = started.closes().isPresent() ? find(started).orElse(started) : started;
         String left = DrainText.left(drain);
         String shown = "";
         while (!DrainText.isEmpty(drain)) {
             Duration waited = Duration.ofNanos(System.nanoTime() - began);
             if (waited.compareTo(timeout) >= 0) {
                 printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; the drain stays in force"));
+                if (drain.closes().isPresent() && DrainText.sessions(drain) > 0) {
+                    printResult(
+                            "WebSockets and streams last until the application ends them: stop or restart its containers, and repeat this command");
+                }
                 return new Outcome(drain, false);
             }
             progress(left, waited, !left.equals(shown));
@@ -56,12 +67,21 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
         return new Outcome(drain, true);
     }
 
+    /** Returns the drain as it is now, or another one of its closed site that is not empty yet. */
     private Optional<Drain> find(Drain started) throws IOException {
-        return sidecar.list("/api/v1/drains", Drain.class).stream()
-                .filter(one -> one.target().equals(started.target())
-                        && one.kind().equals(started.kind())
-                        && one.by().equals(started.by()))
-                .findFirst();
+        List<Drain> own = sidecar.list("/api/v1/drains", Drain.class).stream()
+                .filter(one -> one.kind().equals(started.kind()) && one.by().equals(started.by()))
+                .toList();
+        return own.stream()
+                .filter(one -> site(one).isPresent() && site(one).equals(site(started)) && !DrainText.isOut(one))
+                .findFirst()
+                .or(() -> own.stream()
+                        .filter(one -> one.target().equals(started.target()))
+                        .findFirst());
+    }
+
+    private static Optional<String> site(Drain drain) {
+        return drain.closes().map(DrainsJson.ClosedSite::site);
     }
 
     private void progress(String left, Duration waited, boolean changed) {

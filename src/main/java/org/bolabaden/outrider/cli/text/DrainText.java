@@ -3,8 +3,10 @@ package org.bolabaden.outrider.cli.text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.report.api.json.DrainsJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson.Drain;
 import org.bolabaden.outrider.report.api.json.DrainsJson.DrainThere;
 
@@ -42,6 +44,9 @@ public final class DrainText {
         if (!busy.isEmpty()) {
             return "still gets new sessions on " + busy;
         }
+        if (!unclosed(drain).isEmpty()) {
+            return "may still be open on " + unclosed(drain) + ", whose Outrider does not answer";
+        }
         long sessions = sessions(drain);
         String silent = nodes(drain, peer -> !peer.up());
         return (sessions == 0
@@ -50,8 +55,18 @@ public final class DrainText {
                 + (silent.isEmpty() ? "" : "; not counted, because the sidecar does not answer: " + silent);
     }
 
+    /** Names the silent nodes whose proxies may still serve a closed site. */
+    private static String unclosed(Drain drain) {
+        return nodes(drain, peer -> drain.closes().isPresent() && !peer.up() && peer.serving());
+    }
+
+    /** Returns the line that says how to look at a closed site. */
+    public static Optional<String> look(Drain drain) {
+        return drain.closes().flatMap(DrainsJson.ClosedSite::look).map(how -> "to look at it yourself: " + how);
+    }
+
     /** Counts the target's open sessions on this node and on all peers that answer. */
-    private static long sessions(Drain drain) {
+    public static long sessions(Drain drain) {
         return drain.sessions().orElse(0L)
                 + drain.peers().stream()
                         .filter(DrainThere::up)
@@ -75,6 +90,7 @@ public final class DrainText {
     public static boolean isOut(Drain drain) {
         return drain.serving().orElse(List.of()).isEmpty()
                 && sessions(drain) == 0
+                && unclosed(drain).isEmpty()
                 && drain.peers().stream().noneMatch(peer -> peer.up() && (peer.serving() || !peer.inForce()));
     }
 }

@@ -265,6 +265,20 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         return Optional.ofNullable(last).map(_ -> now);
     }
 
+    /** Asks Traefik now, and returns true if every request of those HTTPS services is known to have ended. Blocks. */
+    public boolean haveAllEnded(Set<String> traefikServices) {
+        Optional<URI> from = url.get().filter(_ -> isUp());
+        try {
+            return from.isPresent()
+                    && UnfinishedRequests.areNone(
+                            TraefikHttp.metrics(from.get(), UnfinishedRequests.METRICS, TraefikHttp.Answer.NONE)
+                                    .text(),
+                            traefikServices);
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
     /** Returns true while the metrics can be read. */
     public boolean isUp() {
         return recent().isPresent();

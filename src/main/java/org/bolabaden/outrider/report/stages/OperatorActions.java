@@ -20,6 +20,7 @@ import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
+import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.jboss.logging.Logger;
@@ -155,11 +156,12 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
      * @return true if the target was drained
      */
     public boolean undrain(DrainTarget target) {
+        Map<ServiceName, SiteClosure> closures = stages.drains().inForce().closures();
+        SiteClosure ended = target instanceof DrainTarget.OfService named ? closures.get(named.service()) : null;
         boolean was = stages.drains().remove(target);
         if (was) {
-            stages.drains().inForce().closures().forEach((service, closure) -> {
-                if (target instanceof DrainTarget.OfService named
-                        && closure.site().equals(named.service().value())) {
+            closures.forEach((service, closure) -> {
+                if (ended != null && closure.site().equals(ended.site())) {
                     stages.drains().remove(new DrainTarget.OfService(service));
                 }
             });

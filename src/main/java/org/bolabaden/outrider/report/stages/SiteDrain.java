@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.report.stages;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,18 +13,20 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.routing.RoutingView;
+import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.SiteClosure;
-import org.bolabaden.outrider.support.names.ClaimedHost;
 
-/** Closes a site that an operator drains by its name, together with the other routers that its container has at that host, with or without www. */
+/** Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www. */
 record SiteDrain(Stages stages, Service site) {
 
     /**
@@ -66,23 +69,45 @@ record SiteDrain(Stages stages, Service site) {
      * @throws DrainRefusedException if the site serves, and the request has neither a message nor force
      */
     Drain close(DrainRequest request, DrainImpact.World world, Consumer<String> warnings) throws DrainRefusedException {
+        Set<String> hosts = closedHosts();
+        List<Service> closing = stages.services().services().values().stream()
+                .filter(service -> service.equals(site) || hosts(service).anyMatch(hosts::contains))
+                .toList();
         if (request.message().isEmpty()) {
-            stages.drains().refuseIfLast(new DrainTarget.OfService(site.name()), request, world);
-        }
-        Set<ServiceName> closed = stages.drains().inForce().closures().keySet();
-        for (Service other : ofSameContainer()) {
-            if (SiteClosure.isOneSite(host(site), host(other))) {
-                close(other, request);
-            } else if (!closed.contains(other.name())) {
-                warnings.accept(other.name()
-                        + " leads to the same container, and stays open; drain it too if no client may reach that");
+            for (Service service : closing) {
+                stages.drains().refuseIfLast(new DrainTarget.OfService(service.name()), request, world);
             }
         }
-        return close(site, request);
+        closing.stream().filter(other -> !other.name().equals(site.name())).forEach(other -> close(other, request));
+        Drain drain = close(site, request);
+        Set<ServiceName> closed = stages.drains().inForce().closures().keySet();
+        closing.stream()
+                .flatMap(service -> ofSameContainer(service).stream())
+                .map(Service::name)
+                .distinct()
+                .filter(other -> !closed.contains(other))
+                .forEach(other -> warnings.accept(other
+                        + " leads to the same container, and stays open; drain it too if no client may reach that"));
+        stages.discovery().routing().planned().passed().stream()
+                .filter(passed -> hosts.stream().anyMatch(passed::isCalled))
+                .forEach(passed -> warnings.accept("the TCP router of "
+                        + passed.service().name() + " stays open; stop its container to close it"));
+        return drain;
     }
 
-    private static String host(Service service) {
-        return service.route().map(DiscoveredRoute::host).map(ClaimedHost::text).orElse("");
+    private Set<String> closedHosts() {
+        return Stream.concat(Stream.of(site), ofSameContainer(site).stream())
+                .flatMap(SiteDrain::hosts)
+                .filter(host -> hosts(site).anyMatch(own -> SiteClosure.isOneSite(own, host)))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> hosts(Service service) {
+        return service.section() != Section.HTTP
+                ? Stream.empty()
+                : service.route()
+                        .map(route -> Stream.of(route.host().text()))
+                        .orElseGet(() -> service.hosts().stream().map(HostPattern::text));
     }
 
     private Drain close(Service service, DrainRequest request) {
@@ -90,13 +115,13 @@ record SiteDrain(Stages stages, Service site) {
                 .closeSite(service.name(), request, SiteClosure.of(service, site.name(), request.message()));
     }
 
-    /** Returns the other services that lead to one of the site's services in an owner's Traefik. */
-    private List<Service> ofSameContainer() {
+    /** Returns the services that share a container with that one, or a service in an owner's Traefik. */
+    private List<Service> ofSameContainer(Service service) {
         RoutingView view = stages.discovery().view();
         Set<String> rules = new HashSet<>();
         Stream.concat(view.own().stream(), view.told().values().stream()).forEach(node -> {
             Set<String> behind = node.routes().stream()
-                    .filter(route -> site.route()
+                    .filter(route -> service.route()
                             .filter(own -> own.rule().equals(route.rule()))
                             .isPresent())
                     .map(OfferedRoute::service)
@@ -105,12 +130,20 @@ record SiteDrain(Stages stages, Service site) {
                     .filter(route -> behind.contains(route.service()))
                     .forEach(route -> rules.add(route.rule()));
         });
+        List<ServiceContainers> nodes = Stream.concat(
+                        Stream.of(view.serviceContainers()),
+                        stages.peers().fleet().members().stream()
+                                .flatMap(peer -> peer.view().stream())
+                                .map(NodeReport::runs))
+                .toList();
         return stages.services().services().values().stream()
-                .filter(other -> !other.name().equals(site.name()))
                 .filter(other -> other.route()
-                        .map(DiscoveredRoute::rule)
-                        .filter(rules::contains)
-                        .isPresent())
+                                .map(DiscoveredRoute::rule)
+                                .filter(rules::contains)
+                                .isPresent()
+                        || nodes.stream()
+                                .anyMatch(node ->
+                                        !Collections.disjoint(node.behind(service.name()), node.behind(other.name()))))
                 .toList();
     }
 }

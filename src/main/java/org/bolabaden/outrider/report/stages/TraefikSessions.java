@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
@@ -70,9 +70,35 @@ public final class TraefikSessions {
             // A backend that hangs always has a check waiting, and would never count as empty.
             BackendHealth known = health.get(id);
             boolean down = known != null && known.verdict().status() == BackendVerdict.Status.DOWN;
-            busy.put(id, new SessionCount.Busy(down ? 0 : running(backend, connections), backend.serving()));
+            long sessions =
+                    Math.max(down ? 0 : running(backend, connections), streams(stages, id, backend, connections));
+            busy.put(id, new SessionCount.Busy(sessions, backend.serving()));
         });
         return busy;
+    }
+
+    /** A stream may outlast another drain, since its client reconnects to another copy. At a closed site it would go on writing. */
+    private long streams(Stages stages, BackendId id, Drained backend, List<TcpActivity> connections) {
+        List<TcpActivity> own = connections.stream()
+                .filter(one -> backend.addresses().containsKey(one.server()))
+                .toList();
+        return stages.services()
+                .service(id.service())
+                .filter(service -> isClosed(stages, service))
+                .flatMap(service -> poller.running()
+                        .map(traefik -> new SilentStreams(traefik, stages.traefikMetrics()).among(own, service)))
+                .orElse(0L);
+    }
+
+    private static boolean isClosed(Stages stages, Service service) {
+        return stages.drains().inForce().closures().containsKey(service.name());
+    }
+
+    /** Returns the URLs of this node's containers behind the route. */
+    public List<URI> containers(Stages stages, DiscoveredRoute route) {
+        return poller.running().stream()
+                .flatMap(traefik -> servers(routersOf(route, stages, traefik), traefik))
+                .toList();
     }
 
     private Map<BackendId, Drained> drained(Stages stages, TraefikConfig traefik) {
@@ -92,15 +118,15 @@ public final class TraefikSessions {
                     continue;
                 }
                 if (service.route().isEmpty()) {
-                    written(service, server, poller.loadedServices().during(drains), stillInUse)
+                    written(
+                                    service,
+                                    server,
+                                    poller.loadedServices().during(drains),
+                                    isClosed(stages, service) ? Set.of() : stillInUse)
                             .ifPresent(one -> drained.put(backend.id(), one));
                 } else if (backend.local()) {
                     drained.put(
-                            backend.id(),
-                            labelled(
-                                    service.route().get(),
-                                    stages.discovery().view().own(),
-                                    traefik));
+                            backend.id(), labelled(service.route().get(), isClosed(stages, service), stages, traefik));
                 }
             }
         }
@@ -136,22 +162,36 @@ public final class TraefikSessions {
     }
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
-    private static Drained labelled(DiscoveredRoute route, Optional<NodeOffers> own, TraefikConfig traefik) {
-        ServiceTree services = new ServiceTree(traefik.http().services());
+    private static Drained labelled(DiscoveredRoute route, boolean wholeHost, Stages stages, TraefikConfig traefik) {
+        Stream<Router> ofHost = traefik.http().routers().values().stream()
+                .filter(router -> wholeHost
+                        && !router.isOwn()
+                        && router.rule()
+                                .filter(rule ->
+                                        rule.hosts().contains(route.host().text()))
+                                .isPresent());
         Map<InetSocketAddress, Boolean> addresses = new HashMap<>();
-        own.stream()
-                .flatMap(offers -> offers.routes().stream())
-                .filter(offered -> offered.host().equals(route.host())
-                        && offered.path().orElse("/").equals(route.path()))
-                .flatMap(offered -> Stream.ofNullable(traefik.http().routers().get(offered.router())))
-                .flatMap(router -> services.servers(router.service()).stream())
+        servers(Stream.concat(routersOf(route, stages, traefik), ofHost), traefik)
                 .forEach(url ->
                         literal(url).ifPresent(address -> addresses.put(address, "http".equals(url.getScheme()))));
         return new Drained(false, addresses);
     }
 
+    private static Stream<Router> routersOf(DiscoveredRoute route, Stages stages, TraefikConfig traefik) {
+        return stages.discovery().view().own().stream()
+                .flatMap(offers -> offers.routes().stream())
+                .filter(offered -> offered.host().equals(route.host())
+                        && offered.path().orElse("/").equals(route.path()))
+                .flatMap(offered -> Stream.ofNullable(traefik.http().routers().get(offered.router())));
+    }
+
+    private static Stream<URI> servers(Stream<Router> routers, TraefikConfig traefik) {
+        ServiceTree services = new ServiceTree(traefik.http().services());
+        return routers.flatMap(router -> services.servers(router.service()).stream());
+    }
+
     // A name in a label may be one that only Traefik's network resolves.
-    private static Optional<InetSocketAddress> literal(URI url) {
+    static Optional<InetSocketAddress> literal(URI url) {
         Endpoint server = Endpoint.of(url);
         return HostName.literal(server.host()).map(host -> new InetSocketAddress(host, server.port()));
     }

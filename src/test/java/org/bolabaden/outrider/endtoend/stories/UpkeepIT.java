@@ -4,22 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.endtoend.rig.Answer;
 import org.bolabaden.outrider.endtoend.rig.Commands;
+import org.bolabaden.outrider.endtoend.rig.EchoApplication;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
+import org.bolabaden.outrider.endtoend.rig.OpenSessions;
+import org.bolabaden.outrider.endtoend.rig.Operator;
 import org.bolabaden.outrider.endtoend.rig.Reports;
 import org.bolabaden.outrider.endtoend.rig.Sites;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
+import org.bolabaden.outrider.endtoend.rig.Visitor;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,6 +50,12 @@ class UpkeepIT {
         birch = fleet.node(2);
         runWiki();
         alder.docker().run("forum", "traefik.http.routers.forum.rule=Host(`wiki.example.org`) && PathPrefix(`/forum`)");
+        alder.docker().run("chat", GoneSitesIT.rule("chat"));
+        alder.docker()
+                .run(
+                        "socket",
+                        GoneSitesIT.rule("chat").replace(".chat.", ".socket.") + " && Path(`/"
+                                + EchoApplication.WEBSOCKET + "`)");
         alder.serveContainers(9301);
         fleet.services("discovery: {}\nhttp: {written.example.org: {backends: ['alder:9301']}}");
         fleet.start();
@@ -106,9 +114,11 @@ class UpkeepIT {
         assertClosed(Visit.of(wiki + "edit"));
         assertClosed(Visit.of(wiki).with("X-Outrider-Hop", "2").with("User-Agent", "outrider/1"));
         awaitPage(wiki, SHOWN);
-        assertThat(answers(Visit.of(wiki + "forum")))
-                .extracting(Answer::container)
-                .containsOnly("forum");
+        assertClosed(Visit.of(wiki + "forum").by("POST"));
+        Operator owner = new Operator(fleet, alder);
+        String drains = owner.types(Operator.printed(said, "'outrider (drains)' on alder"));
+        assertThat(owner.shell(Operator.printed(drains, "(curl .*)")))
+                .contains("container=wiki", "host=wiki.example.org");
         assertThat(answers(Visit.of(wiki + ".well-known/acme-challenge/token")))
                 .extracting(Answer::status)
                 .doesNotContain(503);
@@ -128,15 +138,36 @@ class UpkeepIT {
         assertClosed(Visit.of(wiki));
         birch.outrider().start();
         Reports.awaitOutput(birch, "drains", "wiki.example.org");
-        alder.outrider().run("undrain", "wiki.example.org");
+        owner.types("undrain", "wiki.example.org_forum");
+        awaitOpen(wiki + "forum");
         awaitOpen(wiki);
         awaitOpen(wiki + "edit");
     }
 
     @Test
+    void theWaitForAClosedHostLastsWhileASilentWebSocketIsOpen() throws IOException {
+        awaitOpen(Sites.url("chat"));
+        Operator owner = new Operator(fleet, alder);
+        try (OpenSessions sockets = new OpenSessions(fleet, "chat")) {
+            owner.types("drain", "chat.example.org", "--force");
+            awaitPage(Sites.url("chat"), "closed for a short while");
+            Pki.Programs.Ended waited =
+                    alder.outrider().run("drain", "chat.example.org", "--force", "--wait", "--timeout", "2s");
+            assertThat(waited.exit()).as(waited.text()).isOne();
+            assertThat(alder.outrider().json("/api/v1/drains"))
+                    .anyMatch(drain -> drain.path("sessions").asInt() >= 2);
+            assertThat(sockets.open()).hasSize(2);
+        }
+        owner.types("drain", "chat.example.org", "--force", "--wait");
+        owner.types("undrain", "chat.example.org");
+    }
+
+    @Test
     void aServiceOfServicesYamlGetsTheUsualPage() {
         String url = Sites.url("written");
-        awaitOpen(url);
+        try (Visitor leaving = fleet.newVisitor(Source.STRANGER)) {
+            fleet.nodes().forEach(node -> leaving.awaitStatus(200, node, url));
+        }
 
         assertThat(birch.outrider()
                         .run("drain", "written.example.org", "--force", "--wait")
@@ -175,7 +206,9 @@ class UpkeepIT {
                 .hasSize(2));
         awaitOpen(Sites.url("shop"));
 
-        Pki.Programs.Ended broken = redeployShop("6s", "500");
+        Operator owner = new Operator(fleet, alder);
+        Pki.Programs.Ended broken =
+                owner.redeploys(() -> alder.write("release", "500"), "--timeout=6s", "shop.example.org");
 
         assertThat(broken.text()).contains("500", "stays out", "to go back").doesNotContain("is back");
         assertThat(broken.exit()).isOne();
@@ -184,30 +217,21 @@ class UpkeepIT {
                 .contains("its release failed")
                 .doesNotContain("until");
 
-        assertThat(redeployShop("2m", "200").text()).contains("answers, and is back");
+        alder.docker().exit("shop", 1);
+        Reports.eventually(() -> assertThat(alder.outrider()
+                        .json("/api/v1/services/shop.example.org")
+                        .path("backends"))
+                .hasSize(1));
+        Reports.eventually(() -> assertThat(fleet.nodes()).allSatisfy(node -> {
+            assertThat(node.outrider().log()).containsPattern("backend_absent.*shop.example.org");
+            assertThat(Reports.headline(node)).doesNotContain("All is well");
+        }));
+
+        alder.write("release", "200");
+        assertThat(owner.redeploys(() -> alder.docker().start("shop"), "--timeout=2m", "shop.example.org")
+                        .text())
+                .contains("answers, and is back");
         Reports.eventually(
                 () -> assertThat(answers(shop)).extracting(Answer::body).containsExactly("alder", "birch"));
-    }
-
-    /** The command waits in Outrider's container, while the test changes the application's status code. */
-    private static Pki.Programs.Ended redeployShop(String timeout, String status) {
-        String signal = "/var/lib/outrider/replace";
-        Path asked = alder.installed().pathOf("outrider", signal);
-        CompletableFuture<Pki.Programs.Ended> command = CompletableFuture.supplyAsync(() -> alder.outrider()
-                .run(
-                        "redeploy",
-                        "--timeout",
-                        timeout,
-                        "shop.example.org",
-                        "--",
-                        "sh",
-                        "-c",
-                        "touch $0; while [ -e $0 ]; do sleep 0.1; done",
-                        signal));
-        Reports.eventually(
-                () -> assertThat(Files.exists(asked) || command.isDone()).isTrue());
-        alder.write("release", status);
-        asked.toFile().delete();
-        return command.join();
     }
 }

@@ -42,8 +42,9 @@ public record MaintenanceModel(String bind, List<Page> pages, List<ClosingRouter
      * What the visitors of a closed service get.
      *
      * @param html one line of ASCII, which a template must quote
+     * @param message the text alone, on one line, which a template must quote
      */
-    public record Page(String service, String html) {
+    public record Page(String service, String html, String message) {
         private static final String USUAL = "This site is closed for a short while. Please try again in a few minutes.";
         private static final String BEGINNING = """
                 <!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">\
@@ -56,9 +57,12 @@ public record MaintenanceModel(String bind, List<Page> pages, List<ClosingRouter
             String text = message.orElse(USUAL)
                     .codePoints()
                     .limit(DrainRequest.LONGEST_TEXT)
-                    .mapToObj(Page::escaped)
+                    .filter(character ->
+                            !Character.isISOControl(character) && Character.getType(character) != Character.SURROGATE)
+                    .mapToObj(Character::toString)
                     .collect(Collectors.joining());
-            return new Page(service.value(), BEGINNING + text + "</p></html>");
+            String escaped = text.codePoints().mapToObj(Page::escaped).collect(Collectors.joining());
+            return new Page(service.value(), BEGINNING + escaped + "</p></html>", text);
         }
 
         private static String escaped(int character) {

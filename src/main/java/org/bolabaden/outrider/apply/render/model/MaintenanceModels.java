@@ -49,7 +49,8 @@ record MaintenanceModels(
         List<MaintenanceModel.ClosingRouter> routers = new ArrayList<>();
         plan.closed().forEach((service, closure) -> {
             pages.add(MaintenanceModel.Page.of(service, closure.message()));
-            List<Entrance> entrances = entrances(service, closure).toList();
+            List<Entrance> entrances =
+                    withOtherEntryPoints(entrances(service, closure).toList(), new ClaimedHost(closure.host()));
             for (int index = 0; index < entrances.size(); index++) {
                 Entrance at = entrances.get(index);
                 String name = SiteClosure.router(service) + (index == 0 ? "" : ":" + index);
@@ -58,6 +59,35 @@ record MaintenanceModels(
             }
         });
         return new MaintenanceModel(bind(), pages, routers);
+    }
+
+    /** A host's routers at an internal entry point, or for plain HTTP, may be part of no service. */
+    private List<Entrance> withOtherEntryPoints(List<Entrance> known, ClaimedHost host) {
+        if (!HostName.isValid(host.text())) {
+            return known;
+        }
+        String rule = whole(host);
+        Stream<Entrance> others = Stream.of(
+                        beside.secureEntryPoints().stream(),
+                        beside.entryPoints().stream(),
+                        plan.forwarding().here().of(EdgeScheme.HTTP).stream())
+                .flatMap(names -> names)
+                .distinct()
+                .filter(name -> known.stream().map(Entrance::entryPoint).noneMatch(name::equals))
+                .map(name -> at(name, beside.secureEntryPoints().contains(name), rule));
+        return Stream.concat(known.stream(), others).toList();
+    }
+
+    private static Entrance at(String entryPoint, boolean secure, String rule) {
+        return new Entrance(
+                secure ? UnnamedHosts.write(rule, UnnamedHosts.placeholder(TlsOptions.DEFAULT)) : rule,
+                entryPoint,
+                secure,
+                "");
+    }
+
+    private String whole(ClaimedHost host) {
+        return narrowed(HostPatterns.matcher(host).text(), Stream.empty());
     }
 
     private String bind() {
@@ -90,11 +120,13 @@ record MaintenanceModels(
     }
 
     private Optional<Entrance> ofLabels(DiscoveredRoute route, RouteVariant variant) {
-        String rule = narrowed(
-                route.rule(),
-                Stream.concat(
-                        openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
-                        route.host().isPattern() ? variant.except().stream() : Stream.empty()));
+        String rule = !route.host().isPattern()
+                ? whole(route.host())
+                : narrowed(
+                        route.rule(),
+                        Stream.concat(
+                                openAbove(route.host().text(), route.rule(), variant.scheme(), variant.priority()),
+                                variant.except().stream()));
         return EdgeEntryPoint.of(variant.scheme(), route.here(), settings.traefik())
                 .map(at -> {
                     RuleForms.OfRoute tls = beside.forms()
@@ -113,19 +145,21 @@ record MaintenanceModels(
     }
 
     private Optional<Entrance> ofRemoved(SiteClosure closure, EdgeScheme scheme) {
-        String rule = narrowed(
-                closure.rule(),
-                Stream.concat(
-                        openAbove(
-                                closure.host(),
-                                closure.rule(),
-                                scheme,
-                                closure.rule().length()),
-                        wantedBelow(new ClaimedHost(closure.host()))));
-        boolean secure = scheme == EdgeScheme.HTTPS;
-        String unnamed = secure ? UnnamedHosts.write(rule, UnnamedHosts.placeholder(TlsOptions.DEFAULT)) : rule;
+        ClaimedHost host = new ClaimedHost(closure.host());
+        String rule = !host.isPattern()
+                ? whole(host)
+                : narrowed(
+                        closure.rule(),
+                        Stream.concat(
+                                openAbove(
+                                        closure.host(),
+                                        closure.rule(),
+                                        scheme,
+                                        closure.rule().length()),
+                                wantedBelow(host)));
+
         return EdgeEntryPoint.of(scheme, plan.forwarding().here(), settings.traefik())
-                .map(at -> new Entrance(unnamed, at.entryPoint(), secure, ""));
+                .map(found -> at(found.entryPoint(), scheme == EdgeScheme.HTTPS, rule));
     }
 
     /** Returns the rules of the names that anything asks for below a pattern. */
@@ -160,19 +194,14 @@ record MaintenanceModels(
         return all.build();
     }
 
-    /** Returns the rules of the host's other applications that rank above a closed one. */
+    /** Returns the rules of the other applications that rank above a closed pattern. */
     private Stream<String> openAbove(String host, String rule, EdgeScheme scheme, int priority) {
-        Stream<String> labelled = open().flatMap(service -> service.route().stream())
+        return open().flatMap(service -> service.route().stream())
                 .filter(other -> new ClaimedHost(host).covers(other.host().text())
                         && !other.rule().equals(rule))
                 .filter(other -> other.variants().stream()
                         .anyMatch(variant -> variant.scheme() == scheme && variant.priority() > priority))
                 .map(DiscoveredRoute::rule);
-        Stream<String> written = open().filter(service -> service.route().isEmpty()
-                        && service.hosts().stream().anyMatch(own -> own.text().equals(host)))
-                .map(rules::ofGuardedPaths)
-                .filter(paths -> !paths.isEmpty());
-        return Stream.concat(labelled, written);
     }
 
     /** Returns the rules of the hosts that usually win over the service's patterns by their priority. */

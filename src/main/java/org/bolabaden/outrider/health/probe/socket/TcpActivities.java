@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ public final class TcpActivities {
     private static final int ATTRIBUTE = 4;
 
     // Offsets in inet_diag_msg.
+    private static final int LOCAL_PORT = 4;
     private static final int REMOTE_PORT = 6;
     private static final int REMOTE_ADDRESS = 24;
     private static final int UNREAD = 56;
@@ -54,14 +56,14 @@ public final class TcpActivities {
     private static final int DATA_SEGMENTS_OUT = 156;
 
     private final SystemCalls calls;
-    private final Set<InetSocketAddress> servers;
+    private final BiPredicate<Integer, InetSocketAddress> wanted;
     private final Set<Long> leftOut;
     private final List<TcpActivity> found = new ArrayList<>();
 
-    private TcpActivities(SystemCalls calls, Set<InetSocketAddress> servers, Set<Long> leftOut) {
+    private TcpActivities(SystemCalls calls, BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut) {
         this.leftOut = leftOut;
         this.calls = calls;
-        this.servers = servers;
+        this.wanted = wanted;
     }
 
     /**
@@ -70,10 +72,20 @@ public final class TcpActivities {
      * @throws IOException if the kernel does not tell, or this program makes no system calls on this processor
      */
     static List<TcpActivity> to(Set<InetSocketAddress> servers, Set<Long> leftOut) throws IOException {
+        return matching((_, remote) -> servers.contains(remote), leftOut);
+    }
+
+    /** Returns the connections that were accepted at these ports. Their {@code server} is the remote end. */
+    public static List<TcpActivity> acceptedAt(Set<Integer> ports) throws IOException {
+        return matching((localPort, _) -> ports.contains(localPort), Set.of());
+    }
+
+    private static List<TcpActivity> matching(BiPredicate<Integer, InetSocketAddress> wanted, Set<Long> leftOut)
+            throws IOException {
         SystemCalls calls = SystemCalls.ofThisMachine()
                 .orElseThrow(() -> new IOException("connections can be read only on Linux for x86-64"));
         try {
-            return new TcpActivities(calls, servers, leftOut).read();
+            return new TcpActivities(calls, wanted, leftOut).read();
         } finally {
             calls.free();
         }
@@ -156,10 +168,10 @@ public final class TcpActivities {
     private void takeSocket(ByteBuffer socket) throws IOException {
         byte[] address = new byte[socket.get(0) == AF_INET ? 4 : 16];
         socket.get(REMOTE_ADDRESS, address);
-        int port = Short.toUnsignedInt(
-                socket.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(REMOTE_PORT));
-        InetSocketAddress server = new InetSocketAddress(InetAddress.getByAddress(address), port);
-        if (!servers.contains(server) || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
+
+        InetSocketAddress server = new InetSocketAddress(InetAddress.getByAddress(address), port(socket, REMOTE_PORT));
+        if (!wanted.test(port(socket, LOCAL_PORT), server)
+                || leftOut.contains(Integer.toUnsignedLong(socket.getInt(INODE)))) {
             return;
         }
         for (int at = SOCKET; at < socket.limit(); at += aligned(socket.getShort(at))) {
@@ -168,6 +180,11 @@ public final class TcpActivities {
                 found.add(activity(server, socket, at + ATTRIBUTE));
             }
         }
+    }
+
+    private static int port(ByteBuffer socket, int at) {
+        return Short.toUnsignedInt(
+                socket.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(at));
     }
 
     private static TcpActivity activity(InetSocketAddress server, ByteBuffer socket, int info) {

@@ -28,6 +28,8 @@ public record TcpActivity(
     private static final Duration CONFIRMATION = Duration.ofMillis(100);
     // TCP delays an acknowledgement for at most half a second. A later one answers a keep-alive probe.
     private static final Duration DELAYED_ACKNOWLEDGEMENT = Duration.ofSeconds(1);
+    // Even a busy proxy passes data on within this time.
+    private static final Duration FORWARDING = Duration.ofMillis(500);
 
     /**
      * Returns true if an HTTP request seems to be running on the connection.
@@ -41,6 +43,17 @@ public record TcpActivity(
         return unread
                 || isWaiting(sinceSent.get(), sinceReceived.get(), http1)
                 || isArriving(sinceSent.get(), sinceReceived.get());
+    }
+
+    /** Returns true if this connection's last data, in either direction, passed that client's connection to the proxy at the same time. */
+    public boolean mayBeTunnelOf(TcpActivity client) {
+        return coincide(sinceSent, client.sinceReceived) || coincide(sinceReceived, client.sinceSent);
+    }
+
+    private static boolean coincide(Optional<Duration> one, Optional<Duration> other) {
+        return one.isPresent()
+                && other.isPresent()
+                && one.get().minus(other.get()).abs().compareTo(FORWARDING) < 0;
     }
 
     private boolean isWaiting(Duration sent, Duration received, boolean http1) {

@@ -10,7 +10,9 @@ import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.report.stages.ClosedService;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -71,8 +73,9 @@ public final class DrainsJson {
      *
      * @param site the name by which it was drained
      * @param message the page's text; absent for the usual one
+     * @param look how the operator can still reach the application; absent while it has no container
      */
-    public record ClosedSite(String site, Optional<String> message) {}
+    public record ClosedSite(String site, Optional<String> message, Optional<String> look) {}
 
     /**
      * The state of a drain on another node, as that node last reported it.
@@ -125,6 +128,10 @@ public final class DrainsJson {
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, SessionCount.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
+        Optional<ClosedService> closed =
+                drain.closure().isPresent() && drain.target() instanceof DrainTarget.OfService of
+                        ? stages.services().service(of.service()).map(service -> new ClosedService(stages, service))
+                        : Optional.empty();
         return new Drain(
                 drain.target().toString(),
                 drain.target().kind().word(),
@@ -141,13 +148,15 @@ public final class DrainsJson {
                         .map(server -> server.getKey().toString())
                         .toList()),
                 stages.peers().fleet().members().stream()
-                        .map(peer -> there(drain.id(), peer))
+                        .map(peer -> there(drain.id(), peer, closed))
                         .toList(),
                 Optional.empty(),
-                drain.closure().map(closure -> new ClosedSite(closure.site(), closure.message())));
+                drain.closure()
+                        .map(closure -> new ClosedSite(
+                                closure.site(), closure.message(), closed.flatMap(ClosedService::look))));
     }
 
-    private static DrainThere there(DrainId drain, Peer peer) {
+    private static DrainThere there(DrainId drain, Peer peer, Optional<ClosedService> closed) {
         Optional<RemainingSessions> left =
                 peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
         return new DrainThere(
@@ -155,6 +164,8 @@ public final class DrainsJson {
                 peer.up(),
                 left.isPresent(),
                 left.flatMap(RemainingSessions::sessions),
-                left.map(RemainingSessions::serving).orElse(false));
+                left.map(RemainingSessions::serving)
+                        .orElseGet(() -> closed.filter(site -> site.isReachedBy(peer.node()))
+                                .isPresent()));
     }
 }
