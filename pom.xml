@@ -71,6 +71,8 @@
     <keytool.here>--add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</keytool.here>
     <!-- What the black-box tests start: the JVM build unless the native profile says otherwise. -->
     <outrider.artefact>jvm</outrider.artefact>
+    <!-- Where the package's program is, and where the package goes. ./package names another directory. -->
+    <deb.directory>${project.build.directory}</deb.directory>
     <!-- The machine that builds, as Debian calls it. -->
     <deb.architecture>amd64</deb.architecture>
     <native-crypto.platform>linux-x86_64</native-crypto.platform>
@@ -726,13 +728,19 @@
             </executions>
             <configuration>
               <attach>false</attach>
-              <deb>${project.build.directory}/outrider_${project.version}_${deb.architecture}.deb</deb>
+              <deb>${deb.directory}/outrider_${project.version}_${deb.architecture}.deb</deb>
               <controlDir>${project.basedir}/src/main/deb/control</controlDir>
               <!-- gzip: twice as fast as xz to install, and every dpkg has it. -->
               <compression>gzip</compression>
               <dataSet>
                 <data>
-                  <src>${project.build.directory}/outrider</src>
+                  <!-- Only the JVM package has this: the jars and their Java runtime. -->
+                  <src>${deb.directory}/runtime.tar</src>
+                  <type>archive</type>
+                  <missingSrc>ignore</missingSrc>
+                </data>
+                <data>
+                  <src>${deb.directory}/outrider</src>
                   <type>file</type>
                   <mapper><type>perm</type><prefix>/usr/bin</prefix><filemode>755</filemode></mapper>
                 </data>
