@@ -8,7 +8,6 @@
 #
 #   LOKI_URL  where Loki takes lines      (default http://127.0.0.1:3100/loki/api/v1/push)
 #   NODE      this node's name, as watcher.yaml's node
-#   TZ        the zone of HAProxy's clock (default UTC)
 server: {http_listen_address: 127.0.0.1, http_listen_port: 9080, grpc_listen_port: 0}
 positions: {filename: /var/lib/promtail/positions.yaml}
 clients:
@@ -40,29 +39,21 @@ scrape_configs:
           selector: '{job="haproxy"}'
           stages:
             - regex:
-                expression: '^(?:[^]["]*haproxy[[][0-9]+[]]: )?[^ ]+ [[](?P<time>[0-9]{2}/[A-Z][a-z]{2}/[0-9]{4}:[0-9]{2}:[0-9]{2}:[0-9]{2}[.][0-9]{3})[]] '
-            - regex:
                 expression: '^(?:[^]["]*haproxy[[][0-9]+[]]: )?[^ ]+ [[][^]]+[]] [^ ]+ [^/ ]+/[^ ]+ (?:-?[0-9]+/){4}[+]?-?[0-9]+ (?P<class>[1-5])[0-9]{2} '
             - template: {source: code, template: '{{ if .class }}{{ .class }}xx{{ end }}'}
-            - timestamp: {source: time, format: '02/Jan/2006:15:04:05.000', location: '${TZ:-UTC}', action_on_failure: skip}
             - labels: {code: code}
       - match:
           selector: '{job="traefik"}'
           stages:
             - json:
-                expressions: {time: time, start: StartUTC, status: DownstreamStatus, level: level}
+                expressions: {time: time, status: DownstreamStatus, level: level}
             - regex:
-                expression: '^[^ ]+ [^ ]+ [^ ]+ [[](?P<time>[^]]+)[]] "[^"]*" (?P<status>[1-5][0-9]{2}) '
+                expression: '^[^ ]+ [^ ]+ [^ ]+ [[][^]]+[]] "[^"]*" (?P<status>[1-5][0-9]{2}) '
             - regex:
                 source: status
                 expression: '^(?P<class>[1-5])[0-9]{2}'
             - template: {source: code, template: '{{ if .class }}{{ .class }}xx{{ end }}'}
-            - timestamp:
-                source: time
-                format: RFC3339Nano
-                fallback_formats: ['02/Jan/2006:15:04:05 -0700']
-                action_on_failure: skip
-            - timestamp: {source: start, format: RFC3339Nano, action_on_failure: skip}
+            - timestamp: {source: time, format: RFC3339Nano, action_on_failure: skip}
             - labels: {code: code, level: level}
       - labelallow: [job, node, event, level, code]
 

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped pipelines for Loki on lines that a running sidecar, a running HAProxy and a running Traefik have just written. */
 class LogPipelinesIT {
-    private static final List<LogPipeline> PIPELINES =
-            LogPipeline.shipped(ZoneId.systemDefault().getId());
+    private static final List<LogPipeline> PIPELINES = LogPipeline.shipped();
 
     @TempDir
     Path directory;
@@ -98,7 +96,7 @@ class LogPipelinesIT {
     private static void haproxy(LogPipeline pipeline, String line, Map<String, String> labels) {
         LogPipeline.Shipped shipped = pipeline.run("haproxy", line);
         assertThat(shipped.labels()).as(line).isEqualTo(labels);
-        justNow(shipped, line);
+        assertThat(shipped.time()).as(line).isEmpty();
     }
 
     /** The line's own time, in the right zone, and not the hour before or after. */
@@ -158,7 +156,11 @@ class LogPipelinesIT {
                             .containsEntry("node", "host")
                             .containsEntry("job", "traefik");
                     assertThat(LogPipeline.LABELS).containsAll(shipped.labels().keySet());
-                    justNow(shipped, answered);
+                    if (answered.startsWith("{")) {
+                        justNow(shipped, answered);
+                    } else {
+                        assertThat(shipped.time()).isEmpty();
+                    }
                 });
             }
         }

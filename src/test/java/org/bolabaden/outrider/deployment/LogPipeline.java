@@ -6,12 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -64,9 +60,9 @@ public final class LogPipeline {
         this.steps = List.copyOf(steps);
     }
 
-    /** That of Alloy and that of Promtail, on a node {@code host} whose clock is in that zone. */
-    public static List<LogPipeline> shipped(String zone) {
-        Map<String, String> environment = Map.of("NODE", "host", "TZ", zone);
+    /** That of Alloy and that of Promtail, on a node {@code host}. */
+    public static List<LogPipeline> shipped() {
+        Map<String, String> environment = Map.of("NODE", "host");
         return List.of(
                 new LogPipeline(
                         "alloy", AlloyFile.read(Deployment.ALLOY, environment).stages()),
@@ -186,36 +182,14 @@ public final class LogPipeline {
             if (written == null) {
                 return;
             }
-            List<String> formats = new ArrayList<>(List.of(step.text("format")));
-            formats.addAll(step.list("fallback_formats"));
-            ZoneId zone = ZoneId.of(step.optional("location").orElse("UTC"));
-            for (String format : formats) {
-                try {
-                    time = parse(written, format, zone);
-                    return;
-                } catch (DateTimeParseException other) {
-                    // The next format may fit; none: the line keeps the time of its arrival.
-                }
+            if (!step.text("format").equals("RFC3339Nano")) {
+                throw new AssertionError("a layout that is not understood here: " + step);
             }
-        }
-
-        /** By Go's layouts. */
-        private static Instant parse(String written, String layout, ZoneId zone) {
-            return switch (layout) {
-                case "RFC3339Nano" -> OffsetDateTime.parse(written).toInstant();
-                case "02/Jan/2006:15:04:05.000" ->
-                    LocalDateTime.parse(written, format("dd/MMM/uuuu:HH:mm:ss.SSS"))
-                            .atZone(zone)
-                            .toInstant();
-                case "02/Jan/2006:15:04:05 -0700" ->
-                    OffsetDateTime.parse(written, format("dd/MMM/uuuu:HH:mm:ss xx"))
-                            .toInstant();
-                default -> throw new AssertionError("a layout that is not understood here: " + layout);
-            };
-        }
-
-        private static DateTimeFormatter format(String pattern) {
-            return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
+            try {
+                time = OffsetDateTime.parse(written).toInstant();
+            } catch (DateTimeParseException other) {
+                // The line keeps the time of its arrival.
+            }
         }
 
         private void labels(Step step) {

@@ -23,7 +23,7 @@ class LogPipelinesTest {
             "127.0.0.1:34804 [28/Nov/2026:16:40:45.691] fe:redis-main redis-main/x " + "1/-1/3011 0 SC 2/1/0/0/3 0/0";
 
     static Stream<LogPipeline> pipelines() {
-        return LogPipeline.shipped("UTC").stream();
+        return LogPipeline.shipped().stream();
     }
 
     @ParameterizedTest
@@ -69,20 +69,24 @@ class LogPipelinesTest {
 
     @ParameterizedTest
     @MethodSource("pipelines")
-    void aRequestOnHaproxyHasItsTimeAndTheClassOfItsCode(LogPipeline pipeline) {
+    void aRequestOnHaproxyHasTheClassOfItsCode(LogPipeline pipeline) {
         for (String line : List.of(HTTP, "Nov 28 16:40:46 host1 haproxy[4711]: " + HTTP)) {
             LogPipeline.Shipped shipped = pipeline.run("haproxy", line);
 
             assertThat(shipped.labels()).isEqualTo(Map.of("job", "haproxy", "node", "host", "code", "5xx"));
-            assertThat(shipped.time()).contains(Instant.parse("2026-11-28T16:40:43.638Z"));
         }
     }
 
-    @Test
-    void haproxysClockMayBeInAnotherZone() {
-        assertThat(LogPipeline.shipped("Europe/Berlin"))
-                .allSatisfy(pipeline -> assertThat(pipeline.run("haproxy", HTTP).time())
-                        .contains(Instant.parse("2026-11-28T15:40:43.638Z")));
+    @ParameterizedTest
+    @MethodSource("pipelines")
+    void aLongSessionIsNotStampedWithItsStart(LogPipeline pipeline) {
+        String common = "127.0.0.1 - - [28/Nov/2026:10:00:00 +0000] \"GET /ws HTTP/1.1\" 101 0 ";
+        String json = "{\"StartUTC\":\"2026-11-28T10:00:00.5Z\",\"time\":\"2026-11-28T16:00:00Z\"}";
+
+        assertThat(pipeline.run("haproxy", HTTP).time()).isEmpty();
+        assertThat(pipeline.run("haproxy", TCP).time()).isEmpty();
+        assertThat(pipeline.run("traefik", common).time()).isEmpty();
+        assertThat(pipeline.run("traefik", json).time()).contains(Instant.parse("2026-11-28T16:00:00Z"));
     }
 
     @ParameterizedTest
@@ -94,7 +98,6 @@ class LogPipelinesTest {
         assertThat(List.of(TCP, gone, handshake)).allSatisfy(line -> {
             LogPipeline.Shipped shipped = pipeline.run("haproxy", line);
             assertThat(shipped.labels()).isEqualTo(Map.of("job", "haproxy", "node", "host"));
-            assertThat(shipped.time()).isPresent();
         });
         assertThat(pipeline.run("haproxy", "Connect from 127.0.0.1:48466 to 127.0.0.1:18082 (plain/HTTP)")
                         .time())
@@ -111,7 +114,7 @@ class LogPipelinesTest {
         LogPipeline.Shipped shipped = pipeline.run("haproxy", forged);
 
         assertThat(shipped.labels()).containsEntry("code", "5xx");
-        assertThat(shipped.time()).contains(Instant.parse("2026-11-28T16:40:43.638Z"));
+        assertThat(shipped.time()).isEmpty();
     }
 
     @ParameterizedTest
@@ -137,7 +140,7 @@ class LogPipelinesTest {
 
     @Test
     void bothPipelinesDoTheSame() {
-        List<LogPipeline> both = LogPipeline.shipped("UTC");
+        List<LogPipeline> both = LogPipeline.shipped();
 
         assertThat(both.getFirst().steps()).isEqualTo(both.getLast().steps());
     }
