@@ -13,6 +13,9 @@ import org.bolabaden.outrider.blackbox.Namespaces;
  * A certificate authority that speaks ACME: Pebble, which proves names by the public DNS.
  */
 public final class Authority {
+    /** The HMAC key of the external account {@code customer}. */
+    public static final String EXTERNAL_KEY = "q7Vd2Lx9-Tb4Rk8Zm1Hc6Ws3_Np5Gy0Jf7Ua2Ee9Xo4Ci8Bn1Mt6Dr3Ks5Pw0Yh7";
+
     private final Namespaces network;
     private final String host;
     private final Path directory;
@@ -24,16 +27,22 @@ public final class Authority {
      * @param validity of its certificates
      */
     public Authority(Namespaces network, String host, Path parent, Duration validity) throws IOException {
+        this(network, host, parent, validity, false);
+    }
+
+    public Authority(Namespaces network, String host, Path parent, Duration validity, boolean demandsExternalAccount)
+            throws IOException {
         this.network = network;
         this.host = host;
         this.directory = Files.createDirectories(parent.resolve("pebble"));
         ownCertificate();
-        Path file = Files.writeString(
-                directory.resolve("pebble.json"), """
+        Path file = Files.writeString(directory.resolve("pebble.json"), """
                     {"pebble": {"listenAddress": "%1$s:14000", "managementListenAddress": "127.0.0.1:15000",
                       "certificate": "%2$s/own.pem", "privateKey": "%2$s/own.key", "httpPort": 80, "tlsPort": 443,
-                      "ocspResponderURL": "", "externalAccountBindingRequired": false, "certificateValidityPeriod": %3$d}}
-                    """.formatted(PublicDns.ADDRESS, directory, validity.toSeconds()));
+                      "ocspResponderURL": "", "externalAccountBindingRequired": %4$s, "externalAccountMACKeys": {"customer": "%5$s"},
+                      "certificateValidityPeriod": %3$d}}
+                    """.formatted(
+                        PublicDns.ADDRESS, directory, validity.toSeconds(), demandsExternalAccount, EXTERNAL_KEY));
         pebble = new Program(
                         network,
                         host,

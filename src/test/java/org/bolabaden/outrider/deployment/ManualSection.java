@@ -52,6 +52,7 @@ public enum ManualSection {
     OWN_TRAEFIK_FIRST("docs/own-proxies.md", "Set up the first host", "sh"),
     OWN_TRAEFIK_OTHERS("docs/own-proxies.md", "Add the other hosts", "sh text"),
     OWN_TRAEFIK_LINES("docs/own-proxies.md", "Configure each Traefik", "sh console"),
+    LEGO("docs/certificates.md", "Wildcards at any DNS provider", "sh"),
     WITHOUT_DOCKER("docs/own-proxies.md", "Without Docker", "sh yaml sh"),
     CLOUDFLARE("docs/recipes.md", "Behind Cloudflare", "yaml yaml"),
     FLOATING_ADDRESS("docs/recipes.md", "A floating IP", "text"),

@@ -24,15 +24,24 @@ public final class FleetWithAuthority implements AutoCloseable {
     public final Fleet fleet;
     public final PublicDns dns;
     public final Authority authority;
+    private final String externalAccount;
 
     public FleetWithAuthority(Path directory, int count) throws IOException {
+        this(directory, count, false);
+    }
+
+    public FleetWithAuthority(Path directory, int count, boolean demandsExternalAccount) throws IOException {
         fleet = new Fleet(directory, count);
         fleet.network().host(HOST, 53);
         String records = fleet.nodes().stream()
                 .map(node -> "shop IN A %2$s\nat-%1$s IN A %2$s".formatted(node.name(), node.privateAddress()))
                 .collect(Collectors.joining("\n"));
         dns = new PublicDns(fleet.network(), HOST, directory, Map.of("example.org", records));
-        authority = new Authority(fleet.network(), HOST, directory, Duration.ofDays(45));
+        authority = new Authority(fleet.network(), HOST, directory, Duration.ofDays(45), demandsExternalAccount);
+        externalAccount = demandsExternalAccount
+                ? ", external_account: {key_id: customer, key_file: %s}"
+                        .formatted(Files.writeString(directory.resolve("eab.key"), Authority.EXTERNAL_KEY))
+                : "";
         serveShop("");
         Path resolver = Files.writeString(directory.resolve("resolv.conf"), "nameserver " + PublicDns.ADDRESS + "\n");
         for (FleetNode node : fleet.nodes()) {
@@ -52,8 +61,8 @@ public final class FleetWithAuthority implements AutoCloseable {
         node.outrider()
                 .set(
                         "certificates",
-                        "{email: admin@example.org, directory: '%s', ca_file: %s}"
-                                .formatted(DIRECTORY, authority.own()));
+                        "{email: admin@example.org, directory: '%s', ca_file: %s%s}"
+                                .formatted(DIRECTORY, authority.own(), externalAccount));
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.endtoend.rig.Daemon;
 import org.bolabaden.outrider.endtoend.rig.FleetNode;
@@ -29,7 +30,7 @@ class OrderedCertificatesIT {
 
     @Test
     void oneOrderANameByHttpServesTraefikAndHaproxyAndRenewalsFailNoRequest() throws IOException {
-        try (FleetWithAuthority site = new FleetWithAuthority(directory, 3)) {
+        try (FleetWithAuthority site = new FleetWithAuthority(directory, 3, true)) {
             List<FleetNode> nodes = site.fleet.nodes();
             FleetNode birch = nodes.get(1);
             FleetNode cedar = nodes.get(2);
@@ -79,6 +80,7 @@ class OrderedCertificatesIT {
                     .containsPattern("outrider_certificate_orders_total\\{[^}]*issued[^}]*} [1-9]")
                     .contains("outrider_certificate_orders_failing");
             theAccountsKeyStaysAtHome(nodes.getFirst(), site);
+            theExternalAccountsKeyIsInNoOutput(nodes.getFirst());
         }
     }
 
@@ -94,6 +96,18 @@ class OrderedCertificatesIT {
         assertThat(node.outrider().get("/api/v1/certificates").body())
                 .contains(FleetWithAuthority.SHOP)
                 .doesNotContain(secret);
+    }
+
+    private void theExternalAccountsKeyIsInNoOutput(FleetNode node) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .filter(file ->
+                                    !file.startsWith(directory.resolve("pebble")) && has(file, Authority.EXTERNAL_KEY)))
+                    .containsExactly(directory.resolve("eab.key"));
+        }
+        assertThat(List.of("/api/v1/certificates", "/api/v1/status", "/metrics"))
+                .allSatisfy(
+                        path -> assertThat(node.outrider().get(path).body()).doesNotContain(Authority.EXTERNAL_KEY));
     }
 
     private static boolean has(Path file, String text) {

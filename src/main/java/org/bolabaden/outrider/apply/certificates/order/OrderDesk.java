@@ -57,7 +57,11 @@ final class OrderDesk {
         this.proofs = proofs;
         this.wanted = wanted;
         this.authority = new AcmeAuthority(
-                settings.directory(), settings.caFile(), settings.email().orElseThrow(), files.account());
+                settings.directory(),
+                settings.caFile(),
+                settings.email().orElseThrow(),
+                files.account(),
+                settings.externalAccount());
         this.watch = new AuthorityWatch(authority, clock);
         this.book = new OrderBook(files.read(
                 OrderReport.empty(node, settings.directory().toString(), OrderKeys.thumbprint(authority.account()))));
@@ -77,7 +81,8 @@ final class OrderDesk {
             return false;
         }
         nextAccount = Deadline.after(BETWEEN_ACCOUNTS);
-        authority = new AcmeAuthority(authority.directory(), authority.caFile(), authority.email(), files.newAccount());
+        authority = new AcmeAuthority(
+                authority.directory(), authority.caFile(), authority.email(), files.newAccount(), authority.external());
         book.useAccount(OrderKeys.thumbprint(authority.account()));
         return true;
     }

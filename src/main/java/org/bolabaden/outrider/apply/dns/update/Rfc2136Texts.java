@@ -67,7 +67,9 @@ final class Rfc2136Texts implements ZoneTexts {
             if (!zone.update(
                     List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
                     List.of(WireRecord.text(text.name(), text.value(), TTL)))) {
-                throw new IOException(text.name() + " is a CNAME, expected none");
+                throw new IOException(
+                        text.name()
+                                + " is a CNAME, expected none; lego follows one (docs/certificates.md#wildcards-at-any-dns-provider)");
             }
         } catch (IOException failed) {
             throw failure(failed);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.connector.Resource;
@@ -19,7 +20,12 @@ import org.shredzone.acme4j.exception.AcmeException;
  *
  * @param caFile the CAs that signed the authority's own server certificate
  */
-public record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair account) {
+public record AcmeAuthority(
+        URI directory,
+        Optional<Path> caFile,
+        String email,
+        KeyPair account,
+        Optional<CertificateSettings.ExternalAccount> external) {
     /** The time limit of an order. It is shorter than the time that other nodes wait for an ordering node. */
     public static final Duration LONGEST_ORDER = Duration.ofMinutes(7);
 
@@ -40,8 +46,7 @@ public record AcmeAuthority(URI directory, Optional<Path> caFile, String email, 
      */
     public AcmeOrder order(NameSet names, ChallengeAnswers answers, Optional<String> replaces)
             throws OrderException, InterruptedException {
-        return AcmeOrder.place(
-                new AcmeSession(directory, caFile, LONGEST_ORDER), email, account, names, replaces, answers);
+        return AcmeOrder.place(new AcmeSession(directory, caFile, LONGEST_ORDER), this, names, replaces, answers);
     }
 
     /** Returns the authority's current time, if its response has a Date header. */

@@ -103,7 +103,7 @@ public final class AcmeFailures {
             case "caa" -> "allow the CA in the domain's CAA record";
             case "rejectedIdentifier" -> "put a certificate for this name into certificates.import_dir instead";
             case "invalidContact", "unsupportedContact" -> "correct certificates.email";
-            case "externalAccountRequired" -> "choose a CA that needs no external account";
+            case "externalAccountRequired" -> AccountLogin.CHECK_EXTERNAL;
             case NO_ACCOUNT ->
                 "this node has made a new account already, and makes one a day at most: ask the CA why it closes them";
             default -> TRIED_AGAIN;

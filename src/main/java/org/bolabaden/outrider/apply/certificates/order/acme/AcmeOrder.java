@@ -14,7 +14,6 @@ import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
@@ -58,19 +57,13 @@ public final class AcmeOrder {
     /** Places the order, and publishes the answers to its challenges. The authority counts no validation yet. */
     static AcmeOrder place(
             AcmeSession open,
-            String email,
-            KeyPair account,
+            AcmeAuthority authority,
             NameSet names,
             Optional<String> replaces,
             ChallengeAnswers answers)
             throws OrderException, InterruptedException {
         try {
-            // For a key that it already knows, the authority returns the existing account.
-            Login login = new AccountBuilder()
-                    .addEmail(email)
-                    .agreeToTermsOfService()
-                    .useKeyPair(account)
-                    .createLogin(open.session());
+            Login login = AccountLogin.at(authority, open);
             AcmeOrder placed = new AcmeOrder(open, names, create(open, login, names, replaces));
             placed.publishAnswers(answers);
             return placed;

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
@@ -31,6 +32,11 @@ public final class SecretPaths {
         found.add("peers.key_file", settings.peers().credentials().map(CheckTls.Credentials::key));
         settings.peers().store().ifPresent(found::look);
         found.add("otlp.headers_file", settings.otlp().headersFile());
+        found.add(
+                "certificates.external_account.key_file",
+                settings.certificates()
+                        .flatMap(CertificateSettings::externalAccount)
+                        .map(CertificateSettings.ExternalAccount::keyFile));
         settings.dns().ifPresent(dns -> found.look(dns.provider()));
         settings.receivers().forEach(receiver -> found.look("notify." + receiver.name(), receiver.target()));
         registry.services().values().forEach(found::look);

@@ -37,14 +37,27 @@ final class CertificatesSchema {
             "import_dir",
             "A directory on this node that lego, certbot or you fill with certificates and keys. All nodes get them.");
 
+    private static final Key<String> KEY_ID = Key.required(
+            "key_id", Scalars.matching("a key ID", "one word", "[!-~]{1,512}"), "The key ID that the CA gave you.");
+    private static final Key<Path> KEY_FILE =
+            Key.required("key_file", FilePaths.FORM, "File with the HMAC key that the CA gave you, in base64url.");
+    private static final Key<CertificateSettings.ExternalAccount> EXTERNAL_ACCOUNT = Key.optional(
+            "external_account",
+            MappingSchema.of(
+                    "a mapping with key_id and key_file",
+                    List.of(KEY_ID, KEY_FILE),
+                    fields -> new CertificateSettings.ExternalAccount(fields.value(KEY_ID), fields.value(KEY_FILE))),
+            "The credentials for a CA that demands external account binding (EAB). Default: none.");
+
     static final Schema<CertificateSettings> FORM = MappingSchema.of(
             "a mapping such as {email: admin@example.org}, or {}",
-            List.of(EMAIL, DIRECTORY, CA_FILE, IMPORT_DIR),
+            List.of(EMAIL, DIRECTORY, CA_FILE, IMPORT_DIR, EXTERNAL_ACCOUNT),
             fields -> new CertificateSettings(
                     fields.get(EMAIL),
                     fields.get(DIRECTORY).orElse(CertificateSettings.LETS_ENCRYPT),
                     fields.get(CA_FILE),
-                    fields.get(IMPORT_DIR)));
+                    fields.get(IMPORT_DIR),
+                    fields.get(EXTERNAL_ACCOUNT)));
 
     private CertificatesSchema() {}
 

@@ -37,8 +37,8 @@ class AcmeAuthorityTest {
         server.start();
         try {
             URI directory = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/directory");
-            AcmeAuthority authority =
-                    new AcmeAuthority(directory, Optional.empty(), "admin@example.org", OrderKeys.fresh());
+            AcmeAuthority authority = new AcmeAuthority(
+                    directory, Optional.empty(), "admin@example.org", OrderKeys.fresh(), Optional.empty());
             return catchThrowableOfType(
                     OrderException.class, () -> authority.order(OrderingFleet.SHOP, () -> "http-01", Optional.empty()));
         } finally {

@@ -13,7 +13,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import org.bolabaden.outrider.acceptance.Authority;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.process.RunningServer;
 import org.junit.jupiter.api.Assumptions;
@@ -37,9 +39,9 @@ public final class PebbleServer implements AutoCloseable {
         Pki.Issued own = pki.issue("pebble", "IP:127.0.0.1");
         Files.writeString(directory.resolve("pebble.json"), """
                 {"pebble": {"listenAddress": "127.0.0.1:%s", "managementListenAddress": "127.0.0.1:%s", "httpPort": %s, "tlsPort": %3$s,
-                  "certificate": "%4$s", "privateKey": "%5$s", "retryAfter": {"authz": 1, "order": 1}}}
+                  "certificate": "%4$s", "privateKey": "%5$s", "externalAccountMACKeys": {"customer": "%6$s"}, "retryAfter": {"authz": 1, "order": 1}}}
                 """.formatted(
-                        port, management, httpPort, own.certificate(), own.key()));
+                        port, management, httpPort, own.certificate(), own.key(), Authority.EXTERNAL_KEY));
     }
 
     private static String program() {
@@ -74,6 +76,16 @@ public final class PebbleServer implements AutoCloseable {
 
     URI url() {
         return URI.create("https://127.0.0.1:" + port + "/dir");
+    }
+
+    /** Returns a client with a new account key, which binds its account by the key in that file. */
+    AcmeAuthority boundBy(Path keyFile) {
+        return new AcmeAuthority(
+                url(),
+                Optional.of(pki.authority()),
+                "admin@example.org",
+                OrderKeys.fresh(),
+                Optional.of(new CertificateSettings.ExternalAccount("customer", keyFile)));
     }
 
     /** Deactivates an account, as its owner does after its key has leaked. */
