@@ -11,8 +11,9 @@ import * as drains from "./drains.js";
 import * as events from "./events.js";
 import * as files from "./files.js";
 import * as matrix from "./matrix.js";
-import { learn, short } from "./names.js";
+import { learn, learnLabels, short } from "./names.js";
 import * as nodes from "./nodes.js";
+import * as observed from "./observed.js";
 import * as past from "./past.js";
 import * as primaries from "./primaries.js";
 import { ask, follow, Refusal } from "./sidecar.js";
@@ -87,6 +88,8 @@ function take(page, names) {
   }
   known.page = markUnseen(page);
   learn(page.nodes);
+  learnLabels(page.services);
+  events.nameSource(page.haproxy.followed);
   show();
   if (first) details.resume(known);
 }
@@ -95,6 +98,9 @@ function show() {
   const { page } = known;
   // The columns start hidden, because the verdict alone is painted sooner.
   document.querySelector(".columns").hidden = false;
+  document.getElementById("observed").hidden = !page.haproxy.observed;
+  document.getElementById("of-containers").hidden = !page.services.some((service) => service.discovered);
+  if (page.haproxy.followed) text(document.getElementById("none"), "No backend of HAProxy is known yet.");
   summary.render(page);
   nodes.render(known, open);
   matrix.render(known);
@@ -120,6 +126,7 @@ async function fetchFurther() {
     past.render(incidents);
     show();
     certificates.render(await ask("api/v1/certificates"));
+    if (known.page.haproxy.observed) await observed.refresh();
   } catch {
     // fetchWanted reports an unreachable sidecar. The next refresh tries again.
   }

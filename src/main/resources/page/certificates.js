@@ -6,23 +6,44 @@ const section = document.getElementById("certificates");
 let shown = "";
 
 /** Renders the certificates if they have changed. */
-export function render({ certificates, edge }) {
-  const key = JSON.stringify([certificates, edge]);
+export function render({ certificates, edge, problems }) {
+  const key = JSON.stringify([certificates, edge, problems]);
   if (key === shown) return;
   shown = key;
   const ofFleet = new Set(certificates.map((set) => `${set.names} ${set.certificate?.not_after}`));
   const own = edge.filter((one) => !ofFleet.has(`${one.names} ${one.not_after}`));
   section.hidden = certificates.length + own.length === 0;
-  section.querySelector("ol").replaceChildren(
-    ...certificates.map((set) => item(set.names, set.certificate, [
-      set.certificate && `${set.certificate.origin} by ${set.certificate.by}, stored on ${set.held_by.join(", ")}`,
-      set.missing_at.length > 0 && bad(`missing at ${set.missing_at.join(", ")}`),
-      local(set.state),
-      set.due && ["next request at ", time(set.due)],
-      set.failure && bad(`the request of ${set.failure.node} failed: ${set.failure.reason}`),
-      set.failure?.remedy,
-    ])),
-    ...own.map((one) => item(one.names, one, ["shown by this node's proxy"])));
+  const named = (names) => problems.some(({ title, why }) => names.some((name) => `${title} ${why}`.includes(name)));
+  const all = [
+    ...certificates.map((set) => ({
+      item: ofSet(set), end: set.certificate?.not_after,
+      healthy: set.certificate?.valid && !set.failure && set.missing_at.length === 0 && !named(set.names),
+    })),
+    ...own.map((one) => ({
+      item: item(one.names, one, ["shown by this node's proxy"]), end: one.not_after, healthy: one.valid && !named([...one.names, ...one.hosts]),
+    })),
+  ];
+  section.querySelector("ol").replaceChildren(...all.filter((one) => !one.healthy).map((one) => one.item));
+  fold(all.filter((one) => one.healthy));
+}
+
+function fold(healthy) {
+  const details = section.querySelector("details");
+  details.hidden = healthy.length === 0;
+  if (details.hidden) return;
+  details.firstChild.replaceChildren(`${healthy.length} valid, next expiry `, time(healthy.map((one) => one.end).sort()[0]));
+  details.lastChild.replaceChildren(...healthy.map((one) => one.item));
+}
+
+function ofSet(set) {
+  return item(set.names, set.certificate, [
+    set.certificate && `${set.certificate.origin} by ${set.certificate.by}, stored on ${set.held_by.join(", ")}`,
+    set.missing_at.length > 0 && bad(`missing at ${set.missing_at.join(", ")}`),
+    local(set.state),
+    set.due && ["next request at ", time(set.due)],
+    set.failure && bad(`the request of ${set.failure.node} failed: ${set.failure.reason}`),
+    set.failure?.remedy,
+  ]);
 }
 
 const bad = (...words) => el("span", { "data-kind": "bad" }, "! ", words);

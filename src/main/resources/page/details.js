@@ -5,8 +5,10 @@ import { containers } from "./containers.js";
 import { el, facts } from "./dom.js";
 import { offer } from "./drains.js";
 import { line } from "./events.js";
+import { labelled } from "./names.js";
 import * as nodes from "./nodes.js";
 import { history } from "./past.js";
+import { plot } from "./plot.js";
 import { ask } from "./sidecar.js";
 import { draw, sparkline } from "./sparkline.js";
 import { fetchSteps, steps } from "./steps.js";
@@ -43,7 +45,7 @@ export function resume(known) {
 export function open(known, { service, backend, node }) {
   subject = { service, backend, node: service ? null : node };
   remember(subject);
-  dialog.querySelector("h2").textContent = backend ? `${service}: ${backend}` : service ?? node;
+  dialog.querySelector("h2").textContent = labelled(backend ? `${service}: ${backend}` : service ?? node);
   body.replaceChildren(el("p", {}, "Loading"));
   acts.replaceChildren();
   if (!dialog.open) dialog.showModal();
@@ -82,14 +84,15 @@ async function serviceSheet(known, about) {
   const alone = !known.page.services.some((one) => one.name === about.service) && await fetchSteps(about.service);
   if (alone && !alone.service) return { parts: steps(alone), drainable: [] };
   const service = await ask(`api/v1/services/${encodeURIComponent(about.service)}`);
-  const [page, recent, earlier, visit] = await Promise.all([
+  const [page, recent, earlier, visit, series] = await Promise.all([
     ask(`api/v1/page?latency=true&service=${encodeURIComponent(service.name)}`), ask("api/v1/events?limit=1000"), about.backend ? [] : past(service.name, "services"),
     alone || (about.backend || (service.section !== "http" && !service.backends.some(isPassed)) ? null : fetchSteps(service.name)),
+    about.backend ? null : ask(`api/v1/series?service=${encodeURIComponent(service.name)}`),
   ]);
   const [row] = markUnseen(page).services;
   const backend = service.backends.find((one) => one.backend === about.backend);
   const own = recent.filter((event) => event.service === service.name && (!about.backend || event.backend === about.backend));
-  const now = !row ? [] : about.backend ? ofBackend(row, backend) : ofService(known, row, service);
+  const now = !row ? [] : about.backend ? ofBackend(row, backend) : ofService(known, row, service, series);
   return { parts: [...now, ...steps(visit), ...earlier, ...happened(own)], drainable: targets(service, backend) };
 }
 
@@ -107,7 +110,7 @@ const isPassed = (backend) => backend.rule === "owner";
 const cellOf = (row, backend) => row.backends.find((one) => one.backend === backend.backend) ?? backend;
 
 function ofBackend(row, backend) {
-  if (!backend) return [el("p", {}, "This backend is no longer in services.yaml.")];
+  if (!backend) return [el("p", {}, "This backend no longer exists.")];
   const cell = cellOf(row, backend);
   const now = condition(cell);
   return [
@@ -156,7 +159,7 @@ function evidence(found, penalty) {
     found.held_down_since && ["Kept out since", time(found.held_down_since, true)]);
 }
 
-function ofService(known, row, service) {
+function ofService(known, row, service, series) {
   const serving = service.serving.length > 0 ? service.serving.join(", ") : "no backend";
   const { primary, discovered, traffic } = service;
   const is = CONDITIONS[row.condition];
@@ -167,7 +170,7 @@ function ofService(known, row, service) {
       traffic && ["Last minute", `${traffic.requests} requests, ${traffic.errors} failed; ${traffic.sessions} sessions open (counted at this node)`],
       ["Serves now", serving],
       ["Up", `${service.healthy} of ${service.total}`],
-      ["Reached by", service.port ? `port ${service.port}` : [service.name, ...service.aliases].join(", ")],
+      ["Reached by", service.port ? `port ${service.port}` : [labelled(service.name), ...service.aliases].join(", ")],
       ["Balance", service.balance],
       discovered && ["Found by labels", `${discovered.rule} on ${discovered.nodes.join(", ")}, since `, time(discovered.since, true)],
       discovered?.apart.length > 0 && ["Another application", `on ${discovered.apart.join(", ")}, under the same rule`],
@@ -182,6 +185,7 @@ function ofService(known, row, service) {
         el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, backend.backend),
         ` on ${backend.node}: ${local(backend.out?.reason ?? backend.failing ?? backend.plan_reason)}`);
     })),
+    ...plot(series, known.page.haproxy.observed),
     ...containers(service.backends),
   ];
 }

@@ -1,5 +1,6 @@
 // The list of events, newest first, with the routine ones folded away. New events are also announced to screen readers.
 import { el } from "./dom.js";
+import { labelled } from "./names.js";
 import { local, time } from "./times.js";
 
 const REMEMBERED = 1000;
@@ -19,7 +20,10 @@ const PLAINER = {
   backend_held: "backend flapping", registry_held: "services.yaml needs confirmation",
   router_held: "router not written", route_pooled: "load-balanced", edge_unhealthy: "proxies down", edge_healthy: "proxies up",
 };
-const title = ({ event }) => PLAINER[event] ?? event.replace("registry", "services.yaml").replace("front_door", "self-check").replaceAll("_", " ");
+let source = "services.yaml";
+/** A followed HAProxy's services come from no file of Outrider's. */
+export const nameSource = (followed) => (source = followed ? "services" : "services.yaml");
+const title = ({ event }) => PLAINER[event] ?? event.replace("registry", source).replace("front_door", "self-check").replaceAll("_", " ");
 
 const section = document.getElementById("events");
 const lists = section.querySelectorAll("ol");
@@ -54,7 +58,7 @@ export function add(event) {
 }
 
 export function line(event, withService = true) {
-  const subject = [withService && event.service, event.backend].filter(Boolean).join(" ");
+  const subject = labelled([withService && event.service, event.backend].filter(Boolean).join(" "));
   const edge = event.from !== undefined && event.to !== undefined ? `${event.from} → ${event.to}` : "";
   return el("li", { "data-level": event.level },
     time(event.ts), " ", el("span", { "data-kind": KINDS[event.level] ?? null }, `${SIGNS[event.level] ?? ""} ${title(event)}`.trim()), " ",

@@ -16,7 +16,7 @@ export function render(page, events) {
   shown = key;
   place.replaceChildren(
     el("dl", {},
-      el("dt", {}, "services.yaml"), el("dd", {}, `${page.registry.version}, since `, time(page.registry.loaded),
+      el("dt", {}, page.haproxy.followed ? "Services" : "services.yaml"), el("dd", {}, `${page.registry.version}, since `, time(page.registry.loaded),
         page.registry.error && el("p", { "data-kind": "bad" }, `! an earlier one, because the files cannot be used: ${local(page.registry.error)}`)),
       el("dt", {}, "HAProxy"), el("dd", { "data-kind": !page.haproxy.configured || page.haproxy.up ? null : "bad" }, haproxy(page.haproxy)),
       page.outputs.flatMap((output) => [el("dt", {}, output.output.split("/").at(-1)), el("dd", { title: output.output }, file(output))]),

@@ -63,7 +63,7 @@ function head(known, columns) {
 }
 
 function makeRow({ service }) {
-  const name = el("button", { type: "button", class: "name", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service: service.name }) }, service.name);
+  const name = el("button", { type: "button", class: "name", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service: service.name }) }, service.label ?? service.name);
   const row = el("tr", { role: "row" },
     el("th", { role: "rowheader", scope: "row" }, el("span", { role: "img" }), name, el("small", {})),
     el("td", { role: "gridcell", class: "rate" }, el("span"), el("small", { "data-kind": "bad" }), el("small")),
@@ -166,7 +166,7 @@ function sift() {
 
 function matches(service, words) {
   if (words.length === 0) return true;
-  const about = `${service.name} ${service.section} ${service.port ?? ""}`.toLowerCase();
+  const about = `${service.name} ${service.label ?? ""} ${service.section} ${service.port ?? ""}`.toLowerCase();
   const places = service.backends.length > 0 ? service.backends : [null];
   return places.some((cell) => {
     const all = cell ? `${about} ${cell.node} ${cell.backend} ${cell.status} ${cell.state} ${condition(cell).word} ${inFull(cell)}`.toLowerCase() : about;

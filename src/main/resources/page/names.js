@@ -13,3 +13,13 @@ export function learn(nodes) {
 }
 
 export const short = (node) => (ending && node.endsWith(ending) ? node.slice(0, -ending.length) : node);
+
+let labels = new Map();
+
+/** Remembers the wildcard hosts, whose services are called wildcard.DOMAIN in commands and the API. */
+export function learnLabels(services) {
+  labels = new Map(services.filter((one) => one.label).map((one) => [one.name, one.label]));
+}
+
+/** Writes each wildcard host in the text as *.DOMAIN. */
+export const labelled = (words) => words.replace(/[^\s,;]*[^\s,;:]/g, (word) => labels.get(word) ?? word);

@@ -1,6 +1,7 @@
 // The history: the bar of the last day, uptime, response times and incidents.
 import { CONDITIONS } from "./condition.js";
 import { el, facts } from "./dom.js";
+import { labelled } from "./names.js";
 import { draw, sparkline } from "./sparkline.js";
 import { lasting, milliseconds, time } from "./times.js";
 
@@ -19,7 +20,7 @@ export const percent = (share) => (share === undefined ? "" : `${Math.floor(shar
 /** An incident as an item of a list. */
 export function incident(one) {
   const { sign, kind } = CONDITIONS[one.condition];
-  return el("li", { title: one.why }, time(one.began), " ", el("span", { "data-kind": kind }, `${sign} ${one.text}`), " ",
+  return el("li", { title: one.why }, time(one.began), " ", el("span", { "data-kind": kind }, `${sign} ${labelled(one.text)}`), " ",
     el("span", { class: "quiet" }, one.ended ? `for ${lasting(new Date(one.ended) - new Date(one.began))}` : "ongoing"));
 }
 

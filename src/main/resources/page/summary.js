@@ -1,6 +1,7 @@
 // The verdict on top, and its causes: a line of what, and a line of what to do.
 import { CONDITIONS } from "./condition.js";
 import { attribute, el, patch, text } from "./dom.js";
+import { labelled } from "./names.js";
 import { clock, local } from "./times.js";
 
 const LISTED = 5;
@@ -30,7 +31,7 @@ export function verdict(condition, headline, node) {
 export function render(page) {
   shown = page;
   const { overview } = page;
-  verdict(overview.condition, overview.headline, page.node);
+  verdict(overview.condition, labelled(overview.headline), page.node);
   const causes = overview.causes.filter((cause) => cause.kind !== "drain" && cause.condition !== "well");
   renderNotes(overview.causes.filter((cause) => cause.condition === "well"));
   const traffic = new Map(page.services.map((service) => [service.name, service.traffic]));
@@ -47,7 +48,7 @@ function renderNotes(notes) {
   section.hidden = notes.length === 0;
   patch(section.querySelector("ul"), notes, (note) => `${note.kind} ${note.subject}`,
     () => el("li", {}, el("details", {}, el("summary"), el("p"), el("p"))),
-    (item, note) => [note.title, local(note.why), `→ ${note.next}`].forEach((words, at) => text(item.firstChild.children[at], words)));
+    (item, note) => [labelled(note.title), local(note.why), `→ ${note.next}`].forEach((words, at) => text(item.firstChild.children[at], words)));
 }
 
 function make({ about }) {
@@ -70,12 +71,12 @@ function update(item, cause, traffic) {
   const errors = cause.down.reduce((sum, name) => sum + (traffic.get(name)?.errors ?? 0), 0);
   const others = cause.down.filter((name) => name !== cause.about.service);
   attribute(title, "data-kind", kind);
-  text(title, `${sign} ${cause.title}${cause.effect && `: ${cause.effect}`}`);
+  text(title, labelled(`${sign} ${cause.title}${cause.effect && `: ${cause.effect}`}`));
   attribute(fold, "data-kind", kind);
-  text(fold, `${sign} ${cause.title}`);
+  text(fold, `${sign} ${labelled(cause.title)}`);
   text(since, [
     `since ${clock(cause.since)}`,
-    others.length > 0 && `down: ${others.slice(0, LISTED).join(", ")}${others.length > LISTED ? ", …" : ""}`,
+    others.length > 0 && `down: ${others.slice(0, LISTED).map(labelled).join(", ")}${others.length > LISTED ? ", …" : ""}`,
     errors > 0 && `${errors} failed in the last minute`,
   ].filter(Boolean).join(" · "));
   text(why, cause.why && `– ${local(cause.why)}`);

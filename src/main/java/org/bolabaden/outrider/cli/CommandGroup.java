@@ -21,6 +21,7 @@ import org.bolabaden.outrider.cli.inspect.DiscoveredCommand;
 import org.bolabaden.outrider.cli.inspect.DrainsCommand;
 import org.bolabaden.outrider.cli.inspect.FailoversCommand;
 import org.bolabaden.outrider.cli.inspect.IncidentsCommand;
+import org.bolabaden.outrider.cli.inspect.ObservedCommand;
 import org.bolabaden.outrider.cli.inspect.PeersCommand;
 import org.bolabaden.outrider.cli.inspect.ProbeCommand;
 import org.bolabaden.outrider.cli.inspect.SimulateCommand;
@@ -62,6 +63,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                     SimulateCommand.class,
                     DiscoveredCommand.class,
                     IncidentsCommand.class,
+                    ObservedCommand.class,
                     FailoversCommand.class,
                     DrainsCommand.class,
                     PeersCommand.class),

@@ -22,6 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.apply.haproxy.sync.EarlierRelease;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -176,6 +177,7 @@ class SidecarWiring {
                         node,
                         () -> stages().sample(),
                         () -> stages().requests().traffic(),
+                        proxies.haproxy().map(HaproxyStage::observer).orElseGet(Observer::new),
                         events,
                         clock),
                 verdict,

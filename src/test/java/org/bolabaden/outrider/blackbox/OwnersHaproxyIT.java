@@ -36,13 +36,29 @@ class OwnersHaproxyIT {
                 sidecar.awaitEvent(
                         "haproxy_change_withheld",
                         event -> event.path("service").asText().equals("Web_Farm"));
-                awaitVerdict(sidecar, "Outrider would have taken Web_Farm/one out");
+                FollowedFarm.soon(() -> assertThat(sidecar.get("/api/v1/observations")
+                                .json()
+                                .at("/unconfirmed/entries")
+                                .findValuesAsText("server"))
+                        .contains("Web_Farm/one"));
             }
             withRights.drain("ssh/one");
-            awaitVerdict(withRights, "set server ssh/one state drain");
-            assertThat(type(without, "status").out())
-                    .contains("Observed in HAProxy", "would have taken Web_Farm/one out");
+            withRights.awaitEvent(
+                    "haproxy_change_withheld",
+                    event -> event.path("reason").asText().contains("set server ssh/one state drain"));
+            assertThat(type(without, "status").out()).contains("Observed in HAProxy", "outrider observed");
+            assertThat(type(withRights, "observed", "--since", "1h").out())
+                    .contains("never confirmed", "Web_Farm/one")
+                    .doesNotContain("ssh/one");
+            FollowedFarm.soon(() -> assertThat(without.get("/api/v1/series?service=Web_Farm")
+                            .json()
+                            .at("/servers/0")
+                            .findValuesAsText("weight"))
+                    .endsWith("0"));
             assertThat(withRights.stop()).isZero();
+            assertThat(directory.resolve("admin-state/history/observing.json"))
+                    .content()
+                    .contains("Web_Farm/one");
             assertThat(farm.haproxy.server("Web_Farm", "one").serving()).isTrue();
             assertThat(farm.haproxy.server("ssh", "one").serving()).isTrue();
         }

@@ -150,6 +150,9 @@ class PageIT {
                 .start()) {
             Locator section = open(certified).page().locator("#certificates");
 
+            shows(section, "1 valid, next expiry");
+            assertThat(section.innerText()).doesNotContain("shop.example.org");
+            section.locator("summary").click();
             shows(section, "shop.example.org");
             shows(section, "valid until");
             shows(section, "imported by n1, stored on n1");

@@ -47,6 +47,7 @@ class ReadOnlyIT {
             simulate --down 127.0.0.2              | 0 | shop
             discovered                             | 0 | discover
             incidents                              | [01] |
+            observed                               | [01] |
             failovers                              | 0 | no primary has changed
             peers                                  | 0 | peer
             render --dry-run                       | 0 | backend

@@ -61,6 +61,7 @@ class RedactionIT {
         commands.put("redeploy", List.of("redeploy --timeout 1s SERVICE true"));
         commands.put("check-traefik", List.of("check-traefik --docker /no-such-socket"));
         commands.put("import", List.of("import --docker /no-such-socket"));
+        commands.put("observed", List.of("observed --json"));
         commands.put("incidents", List.of("incidents", "incidents SERVICE --json"));
         commands.put("failovers", List.of("failovers"));
         commands.put("forget", List.of("forget --help"));

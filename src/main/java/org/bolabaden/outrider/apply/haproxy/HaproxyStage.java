@@ -30,6 +30,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.EarlierChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.Steering;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
@@ -125,6 +126,11 @@ public final class HaproxyStage implements Stage, CauseSource {
      */
     public Stage passiveChecks() {
         return passiveChecks;
+    }
+
+    /** Returns the source of observations, which has none while Outrider steers. */
+    public Observer observer() {
+        return passiveChecks.observer();
     }
 
     /** Returns the applier, which carries plans out and proves reloads. */

@@ -1,9 +1,12 @@
 package org.bolabaden.outrider.cli.command;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.cli.client.Json;
 import org.bolabaden.outrider.cli.terminal.Terminal;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,6 +19,15 @@ public abstract class JsonCommand extends BaseCommand {
 
     public boolean json() {
         return json;
+    }
+
+    /** Reads the value of {@code --since}, which is an age or a time. */
+    protected Instant since(String text) {
+        try {
+            return DurationText.parse(text).map(age -> Instant.now().minus(age)).orElseGet(() -> Instant.parse(text));
+        } catch (DateTimeException neither) {
+            throw misused("--since is '" + text + "', expected a time such as 10m, 2h or 2026-11-28T10:00:00Z");
+        }
     }
 
     /**

@@ -1,14 +1,11 @@
 package org.bolabaden.outrider.cli.everyday;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,7 +52,7 @@ public final class EventsCommand extends JsonCommand {
                 level.name(),
                 new HashSet<>(services),
                 new HashSet<>(names),
-                Optional.ofNullable(since).map(this::instant));
+                Optional.ofNullable(since).map(this::since));
         EventFeed feed = new EventFeed(
                 sidecar(),
                 event -> {
@@ -71,14 +68,6 @@ public final class EventsCommand extends JsonCommand {
             feed.follow();
         }
         return FINE;
-    }
-
-    private Instant instant(String text) {
-        try {
-            return DurationText.parse(text).map(age -> Instant.now().minus(age)).orElseGet(() -> Instant.parse(text));
-        } catch (DateTimeException neither) {
-            throw misused("--since is '" + text + "', expected a time such as 10m, 2h or 2026-11-28T10:00:00Z");
-        }
     }
 
     private static String line(Terminal terminal, JsonNode event) {

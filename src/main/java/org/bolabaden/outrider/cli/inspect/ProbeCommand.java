@@ -43,7 +43,7 @@ public final class ProbeCommand extends JsonCommand {
                                 || backend.id().endpoint().toString().equalsIgnoreCase(target)))
                 .toList();
         if (backends.isEmpty()) {
-            throw new IOException("no service or backend '" + target + "' in services.yaml; services: "
+            throw new IOException("no service or backend '" + target + "'; services: "
                     + registry.services().keySet());
         }
         Map<Backend, ProbeResult> results = new LinkedHashMap<>(ProgressMessage.during(

@@ -58,7 +58,7 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
                 : named;
         return switch (found.size()) {
             case 0 ->
-                new Unknown("no node, service or backend '" + shown(text) + "' in services.yaml; nodes: " + nodeNames()
+                new Unknown("no node, service or backend '" + shown(text) + "'; nodes: " + nodeNames()
                         + suggestion(text, Stream.concat(names().stream().map(NodeName::value), serviceNames(registry)))
                                 .orElse(""));
             case 1 -> new Found(found.getFirst());
@@ -70,7 +70,7 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
 
     /** Returns the message that no service has this name, with a suggestion. */
     public static String noService(String text, Registry registry) {
-        return "no service or alias '" + shown(text) + "' in services.yaml"
+        return "no service or alias '" + shown(text) + "'"
                 + suggestion(text, serviceNames(registry)).orElse("");
     }
 

@@ -20,22 +20,29 @@ final class BackendLatencies {
 
     private final Map<BackendId, Sums> sums = new ConcurrentHashMap<>();
 
-    private record Sums(double responses, double seconds, Instant at) {
+    private record Sums(double responses, double seconds, Instant at, ResponseTimes total) {
         Sums then(Sums next) {
             double left = Math.exp(-Duration.between(at, next.at).toMillis() / 1_000.0 / FADING_SECONDS);
-            return new Sums(responses * left + next.responses, seconds * left + next.seconds, next.at);
+            return new Sums(
+                    responses * left + next.responses, seconds * left + next.seconds, next.at, total.plus(next.total));
         }
     }
 
     /** Takes the responses of one reading. Those of several backends together tell nothing of any one. */
     void count(Set<BackendId> backends, ResponseTimes times, Instant now) {
         if (backends.size() == 1 && times.responses() > 0) {
-            sums.merge(backends.iterator().next(), new Sums(times.responses(), times.seconds(), now), Sums::then);
+            sums.merge(
+                    backends.iterator().next(), new Sums(times.responses(), times.seconds(), now, times), Sums::then);
         }
     }
 
     void forgetOld(Instant now) {
         sums.values().removeIf(one -> one.at.plus(KEPT).isBefore(now));
+    }
+
+    ResponseTimes total(BackendId backend) {
+        Sums known = sums.get(backend);
+        return known == null ? ResponseTimes.NONE : known.total;
     }
 
     /** Returns empty without recent responses, and where the proxy has rounded their time away. */

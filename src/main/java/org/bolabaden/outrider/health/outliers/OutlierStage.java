@@ -34,6 +34,7 @@ import org.bolabaden.outrider.support.observe.Cadence;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,11 @@ public final class OutlierStage implements Stage, CauseSource {
     /** Returns the mean time of the backend's latest responses through this node's proxies; empty if none is known. */
     public Optional<Integer> responseMicros(BackendId backend) {
         return latencies.micros(backend);
+    }
+
+    /** Returns the sum of the backend's response times. It begins anew after a long time without requests. */
+    public ResponseTimes responseTotal(BackendId backend) {
+        return latencies.total(backend);
     }
 
     /** Returns the names of the services whose one backend on this node is ejected. */

@@ -169,7 +169,7 @@ final class SteeredServer {
         return slow && cost.deserved() < 1
                 ? "slow: " + millis(times.mean()) + ", the others "
                         + millis(cost.peers().time())
-                : "its weight returns step by step";
+                : WeightShare.RETURNING;
     }
 
     private double least(boolean byFailures, Step step) {

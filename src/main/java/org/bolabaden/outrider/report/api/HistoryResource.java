@@ -9,6 +9,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,8 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.TargetParser;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.history.Incident;
+import org.bolabaden.outrider.report.history.ObservationReport;
+import org.bolabaden.outrider.report.history.ServerSeries;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.verdict.Verdict;
@@ -37,6 +41,14 @@ public class HistoryResource {
     /** The uptimes of services and of nodes, by name. */
     @RegisterForReflection
     public record Uptimes(Map<String, Uptime> services, Map<String, Uptime> nodes) {}
+
+    /** The recent latencies and weights of a service's servers. */
+    @RegisterForReflection
+    public record ServiceSeries(Instant from, Instant until, List<ServerPoints> servers) {}
+
+    /** One server's points, from the oldest. It has none if it has had its full weight and no request. */
+    @RegisterForReflection
+    public record ServerPoints(String backend, List<ServerSeries.SeriesPoint> points) {}
 
     HistoryResource(Stages stages) {
         this.stages = stages;
@@ -61,10 +73,56 @@ public class HistoryResource {
     @APIResponse(responseCode = "404", description = "No such service or node")
     public List<Incident> incidents(
             @QueryParam("about") Optional<String> about, @QueryParam("limit") @DefaultValue("50") int limit) {
+        return stages.history().incidents(about.map(this::fullName), checked(limit));
+    }
+
+    private static int checked(int limit) {
         if (limit < 1 || limit > MOST) {
             throw new BadRequestException("limit is " + limit + ", expected 1 to " + MOST);
         }
-        return stages.history().incidents(about.map(this::fullName), limit);
+        return limit;
+    }
+
+    /**
+     * Reports what an observing Outrider would have gained and risked.
+     *
+     * @param since a time such as 2026-11-28T10:00:00Z; absent for all that is stored
+     * @param limit the most entries of each kind
+     */
+    @GET
+    @Path("/observations")
+    @APIResponse(responseCode = "200", description = "The report")
+    @APIResponse(responseCode = "400", description = "The time is malformed, or the limit is out of range")
+    public ObservationReport observations(
+            @QueryParam("since") Optional<String> since, @QueryParam("limit") @DefaultValue("50") int limit) {
+        try {
+            return ObservationReport.of(
+                    stages.settings().haproxy().observed(),
+                    stages.history().observations(since.map(Instant::parse).orElse(Instant.EPOCH)),
+                    checked(limit));
+        } catch (DateTimeException malformed) {
+            throw new BadRequestException("since is not a time, expected one such as 2026-11-28T10:00:00Z");
+        }
+    }
+
+    /** Returns the latency and weight of each of a service's servers in the last ten minutes. An unknown service has no servers. */
+    @GET
+    @Path("/series")
+    @Gzipped
+    public ServiceSeries series(@QueryParam("service") Optional<String> service) {
+        Instant now = Instant.now();
+        Instant oldest = now.minus(ServerSeries.KEPT);
+        return new ServiceSeries(
+                oldest.isAfter(stages.started()) ? oldest : stages.started(),
+                now,
+                stages.plan().services().values().stream()
+                        .filter(plan -> plan.service().name().value().equalsIgnoreCase(service.orElse("")))
+                        .flatMap(plan -> plan.servers().stream())
+                        .map(server -> server.backend().id())
+                        .map(id -> new ServerPoints(
+                                id.endpoint().toString(),
+                                stages.history().series().of(id)))
+                        .toList());
     }
 
     /**

@@ -19,6 +19,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -37,7 +39,7 @@ import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
- * Samples the overview every few seconds, and keeps incidents, uptime and events in {@code state_dir/history}. Readers
+ * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in {@code state_dir/history}. Readers
  * never wait for a write.
  */
 public final class HistoryStage implements Stage {
@@ -57,6 +59,8 @@ public final class HistoryStage implements Stage {
     private final Journal journal;
     private final KeptEvents events;
     private final Uptimes uptimes;
+    private final KeptObservations observations;
+    private final ServerSeries series = new ServerSeries();
     private final Map<String, Instant> down;
     private final ReentrantLock writing = new ReentrantLock();
     // The next three fields are guarded by this object's lock.
@@ -82,7 +86,11 @@ public final class HistoryStage implements Stage {
      *     since which it is down, if it is
      */
     public record Sample(
-            Verdict overview, ToIntFunction<String> micros, Map<String, Optional<Instant>> unproven, int backends) {}
+            Verdict overview,
+            ToIntFunction<String> micros,
+            Map<String, Optional<Instant>> unproven,
+            int backends,
+            Map<BackendId, ServerSeries.Reading> servers) {}
 
     /**
      * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
@@ -94,6 +102,7 @@ public final class HistoryStage implements Stage {
             String node,
             Supplier<Sample> samples,
             Supplier<Map<String, Traffic>> totals,
+            Observer observer,
             EventLog log,
             InstantSource clock) {
         this.directory = stateDirectory.resolve("history");
@@ -106,6 +115,7 @@ public final class HistoryStage implements Stage {
         disk = new StateWriter(log, "incidents and uptime after a restart");
         journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
+        observations = new KeptObservations(directory, observer);
         uptimes = new Uptimes(new UptimeFiles(directory, damaged));
         written = StillOpen.read(directory.resolve(OPEN), damaged);
         uptimeWritten = clock.instant();
@@ -176,6 +186,7 @@ public final class HistoryStage implements Stage {
             Sample sample = samples.get();
             Instant now = clock.instant();
             take(sample, now);
+            series.see(sample.servers(), now);
             countTraffic(totals.get(), now);
             disk.write(() -> write(
                     now,
@@ -225,6 +236,7 @@ public final class HistoryStage implements Stage {
             written = still;
         }
         events.write();
+        observations.write(now, all);
         if (all) {
             uptimes.write();
             uptimeWritten = now;
@@ -269,6 +281,15 @@ public final class HistoryStage implements Stage {
     /** Returns the causes of the open incidents. Before the start, they are those that the previous process left open. */
     public synchronized List<Cause> openCauses() {
         return open.lasting().stream().map(Incident::asCause).toList();
+    }
+
+    /** Returns what {@code --observe} has recorded since then, the newest first. */
+    public List<Observation> observations(Instant since) {
+        return observations.since(since);
+    }
+
+    public ServerSeries series() {
+        return series;
     }
 
     public Uptime ofService(String name) {

@@ -13,14 +13,17 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryStage;
+import org.bolabaden.outrider.report.history.ServerSeries;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.support.observe.ResponseTimes;
 
 /** A state of the node, and the verdict that was published for it. */
 public record JudgedState(NodeState state, Verdict overview) {
 
     /** Returns the sample for the history. Uptime goes by the checks where a service is not verified. */
-    HistoryStage.Sample sample(Function<BackendId, Optional<Integer>> responseMicros) {
+    HistoryStage.Sample sample(
+            Function<BackendId, Optional<Integer>> responseMicros, Function<BackendId, ResponseTimes> totals) {
         Map<String, Optional<Instant>> unproven = new HashMap<>();
         state.health().forEach((backend, known) -> {
             BackendVerdict verdict = known.verdict();
@@ -36,7 +39,28 @@ public record JudgedState(NodeState state, Verdict overview) {
                 overview.byChecks(),
                 name -> micros.getOrDefault(name, 0),
                 unproven,
-                state.health().size());
+                state.health().size(),
+                readings(totals));
+    }
+
+    private Map<BackendId, ServerSeries.Reading> readings(Function<BackendId, ResponseTimes> totals) {
+        Map<BackendId, ServerSeries.Reading> readings = new HashMap<>();
+        state.plan()
+                .services()
+                .values()
+                .forEach(service -> service.servers().forEach(server -> {
+                    int weight = server.serving()
+                            ? server.share()
+                                    .map(share -> share.percent().points())
+                                    .orElse(100)
+                            : 0;
+                    ServerSeries.Reading reading = new ServerSeries.Reading(
+                            weight, totals.apply(server.backend().id()));
+                    if (!reading.equals(ServerSeries.Reading.IDLE)) {
+                        readings.put(server.backend().id(), reading);
+                    }
+                }));
+        return readings;
     }
 
     /** The check of a container behind Traefik mostly asks only a port or its node, so its time is not the application's. */

@@ -200,7 +200,7 @@ public record Stages(
 
     /** Returns the present state as a sample for the history. */
     public HistoryStage.Sample sample() {
-        return verdict.judge().sample(outliers::responseMicros);
+        return verdict.judge().sample(outliers::responseMicros, outliers::responseTotal);
     }
 
     /** The backends of all drains in force. */

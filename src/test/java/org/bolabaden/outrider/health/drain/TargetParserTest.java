@@ -60,9 +60,8 @@ class TargetParserTest {
     @Test
     void whatIsNotThereIsAnsweredWithWhatIs() {
         assertThat(find("nobody"))
-                .isEqualTo(new TargetParser.Unknown(
-                        "no node, service or backend 'nobody' in services.yaml; nodes: fd00::6,"
-                                + " node1.bolabaden.org, node2.bolabaden.org, node3"));
+                .isEqualTo(new TargetParser.Unknown("no node, service or backend 'nobody'; nodes: fd00::6,"
+                        + " node1.bolabaden.org, node2.bolabaden.org, node3"));
         assertThat(find("site/node9:80")).isInstanceOf(TargetParser.Unknown.class);
         assertThat(find("")).isInstanceOf(TargetParser.Unknown.class);
     }
@@ -138,7 +137,7 @@ class TargetParserTest {
     @Test
     void aMistypedServiceIsAnsweredWithTheOneThatIsMeant() {
         assertThat(TargetParser.noService("sitte", REGISTRY))
-                .isEqualTo("no service or alias 'sitte' in services.yaml; did you mean 'site'?");
+                .isEqualTo("no service or alias 'sitte'; did you mean 'site'?");
         assertThat(TargetParser.noService("shop.bolabaden.org", REGISTRY)).doesNotContain("did you mean");
     }
 

@@ -66,6 +66,6 @@ class PageFilesTest {
                     .as("%s", source)
                     .doesNotContain("http:", "https:", "//cdn");
         }
-        assertThat(total).isLessThan(90_000);
+        assertThat(total).isLessThan(100_000);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
@@ -53,7 +54,8 @@ class HistoryStageTest {
 
     @BeforeEach
     void start() {
-        history = new HistoryStage(state, "node1", this::sample, () -> Map.of("www", counted), log, () -> now);
+        history = new HistoryStage(
+                state, "node1", this::sample, () -> Map.of("www", counted), new Observer(), log, () -> now);
         history.look();
     }
 
@@ -84,7 +86,8 @@ class HistoryStageTest {
                         Map.of()),
                 any -> 1_500,
                 Map.of(),
-                backends);
+                backends,
+                Map.of());
     }
 
     private void is(Condition so, int seconds) {

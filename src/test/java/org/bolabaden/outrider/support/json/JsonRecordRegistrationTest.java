@@ -39,6 +39,7 @@ class JsonRecordRegistrationTest {
             boolean.class,
             int.class,
             long.class,
+            double.class,
             Instant.class,
             JsonNode.class);
     private static final Set<Type> CONTAINERS = Set.of(List.class, Map.class, Optional.class);

@@ -12,6 +12,7 @@ import java.util.Optional;
 /** The file of a UNIX socket of HAProxy, which shows why a connection has failed. */
 public record SocketPath(SocketKind kind, Path path) {
     private static final Path SELF = Path.of("/proc/self");
+    private static final int IMAGE_USER = 65_532;
     private static final int ROOT = 0;
     private static final int TYPE_BITS = 0170000;
     private static final int SOCKET_TYPE = 0140000;
@@ -62,7 +63,7 @@ public record SocketPath(SocketKind kind, Path path) {
                 why,
                 "See that HAProxy runs, that " + kind.key()
                         + " in watcher.yaml" + (kind == SocketKind.RUNTIME ? " (or --haproxy)" : "")
-                        + " is right, and that containers share the directory. If so, HAProxy lacks the socket. "
+                        + " is right, and that Outrider sees the same directory. If so, HAProxy lacks the socket. "
                         + kind.instruction(path.toString(), "mode 660", true));
     }
 
@@ -72,8 +73,11 @@ public record SocketPath(SocketKind kind, Path path) {
         int own = number(SELF, "gid");
         String next = kind.instruction(path.toString(), "mode 660 gid " + (group == ROOT ? own : group), true);
         if (group != ROOT && group != own) {
-            String join = "Add Outrider's user to the group " + group + " (in Compose: 'group_add: [\"" + group
-                    + "\"]'), and restart Outrider.";
+            String join = "Add Outrider's user to the group " + group
+                    + (isInImage()
+                            ? " (in Compose: 'group_add: [\"" + group + "\"]')"
+                            : " ('sudo usermod -aG " + group + " USER')")
+                    + ", and restart Outrider.";
             next = (number(path, "mode") & GROUP_WRITES) == 0 ? next + " " + join : join;
         }
         return new SocketFault(SocketFault.Type.CLOSED, denied("write to", path), next);
@@ -88,6 +92,10 @@ public record SocketPath(SocketKind kind, Path path) {
                 SocketFault.Type.CLOSED,
                 denied("enter", directory) + ", so " + path + " is out of its reach",
                 "Let Outrider's user enter that directory, for example by 'chmod a+x " + directory + "'.");
+    }
+
+    private static boolean isInImage() throws IOException {
+        return number(SELF, "uid") == IMAGE_USER;
     }
 
     private static String denied(String action, Path file) throws IOException {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -22,11 +21,10 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /** Says what an observing Outrider would have sent to HAProxy. The applier's thread tells it, and any thread may ask. */
 public final class WithheldCommands {
-    private static final int MOST_KEPT = 10;
 
     private final EventSink events;
     private Set<List<Object>> open = Set.of();
-    private volatile List<String> latest = List.of();
+    private volatile WithheldChanges changes = WithheldChanges.NONE;
 
     WithheldCommands(EventSink events) {
         this.events = events;
@@ -47,6 +45,15 @@ public final class WithheldCommands {
             }
         }
         open = now;
+        changes = WithheldChanges.of(
+                due.stream()
+                        .filter(command -> changesSomething(command, compared.actual()))
+                        .toList(),
+                compared);
+    }
+
+    public WithheldChanges changes() {
+        return changes;
     }
 
     private static boolean changesSomething(Command command, ActualState actual) {
@@ -70,10 +77,6 @@ public final class WithheldCommands {
         events.emit(command.server()
                 .in(Event.info("haproxy_change_withheld"), backend)
                 .reason(line));
-        latest = Stream.concat(Stream.of(line), latest.stream())
-                .distinct()
-                .limit(MOST_KEPT)
-                .toList();
     }
 
     private static String words(Command command) {
@@ -86,16 +89,16 @@ public final class WithheldCommands {
         };
     }
 
-    /** Returns the note for the status, with the newest change first. */
+    /** Returns the note for the status. */
     public Cause note(Instant now) {
-        List<String> lines = latest;
+
         return new Cause(
                 CauseKind.OBSERVING,
                 "",
                 Condition.WELL,
                 "Outrider only observes HAProxy",
-                lines.isEmpty() ? "it would have changed nothing so far" : "",
-                String.join("\n", lines),
+                "",
+                "'outrider observed' reports what it would have gained and risked",
                 "To let it steer, start it without --observe and haproxy.observe.",
                 now,
                 Cause.About.CONFIGURATION,

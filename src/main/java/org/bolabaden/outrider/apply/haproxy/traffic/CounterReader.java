@@ -31,7 +31,7 @@ final class CounterReader {
     private Optional<WorkerInfo> worker = Optional.empty();
     private int threadGroups = 1;
 
-    private record Backend(long id, ServerCounters sums) {}
+    private record Backend(long id, long serversUp, ServerCounters sums) {}
 
     CounterReader(RuntimeSocket socket) {
         this.socket = socket;
@@ -103,7 +103,9 @@ final class CounterReader {
         TableRow row = TableRow.before(table("show stat -1 2 -1"), ',', "pxname", "iid", "stot");
         Map<String, Backend> now = new HashMap<>();
         while (row.next()) {
-            now.put(row.text("pxname"), new Backend(row.number("iid"), ServerCounters.of(row)));
+            now.put(
+                    row.text("pxname"),
+                    new Backend(row.number("iid"), row.number("act") + row.number("bck"), ServerCounters.of(row)));
         }
         return now;
     }

@@ -10,6 +10,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldCommands;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Cadence;
@@ -43,6 +45,7 @@ public final class PassiveChecks implements Stage {
     private final TrafficListener listener;
     private final ServerResponses responses;
     private final PassiveCheckLimit limit = new PassiveCheckLimit();
+    private final Observer observer = new Observer();
     private final Worker worker;
     private Map<String, ServerCounters> before = Map.of();
     private int unmoved;
@@ -72,6 +75,7 @@ public final class PassiveChecks implements Stage {
         long began = System.nanoTime();
         Map<String, ServerCounters> earlier = before;
         Optional<WorkerInfo> answering = Optional.empty();
+        Optional<WithheldChanges> withheld = applier.withheld().map(WithheldCommands::changes);
         try {
             answering = look(began);
         } catch (IOException gone) {
@@ -86,6 +90,7 @@ public final class PassiveChecks implements Stage {
                 applier.reading().bound(),
                 reader.threadGroups(),
                 Instant.now().minusNanos(took));
+        withheld.ifPresent(changes -> observer.read(changes, earlier, before, reader.threadGroups(), Instant.now()));
         unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
         // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
         long quicker = Math.min(took, tookBefore);
@@ -121,6 +126,10 @@ public final class PassiveChecks implements Stage {
      */
     public Optional<Map<BackendId, ResponseCounts>> responses() {
         return responses.counts();
+    }
+
+    public Observer observer() {
+        return observer;
     }
 
     @Override

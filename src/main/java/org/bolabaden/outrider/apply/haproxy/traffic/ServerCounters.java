@@ -21,6 +21,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  *     answers of 5xx count too: the owner's Traefik answers 502 where a plain backend would refuse the connection
  * @param inRotation false if the server is drained, in maintenance or without weight
  * @param responses what became of its HTTP requests; none in mode tcp
+ * @param faults what an observing Outrider reports
  */
 public record ServerCounters(
         long sessions,
@@ -31,8 +32,10 @@ public record ServerCounters(
         long responseErrors,
         boolean inRotation,
         HttpCounters responses,
-        SlidingMean time) {
-    static final ServerCounters NONE = new ServerCounters(0, 0, 0, 0, 0, 0, false, HttpCounters.NONE, SlidingMean.NONE);
+        SlidingMean time,
+        ServerFaults faults) {
+    static final ServerCounters NONE =
+            new ServerCounters(0, 0, 0, 0, 0, 0, false, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
 
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
@@ -66,7 +69,8 @@ public record ServerCounters(
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http
                         ? new SlidingMean(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
-                        : SlidingMean.NONE);
+                        : SlidingMean.NONE,
+                ServerFaults.of(row));
     }
 
     /**

@@ -30,6 +30,7 @@ import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.Traffic;
 import org.bolabaden.outrider.support.observe.Version;
 
@@ -67,6 +68,7 @@ public final class PageJson {
      * @param url where a client reaches it
      * @param hours with {@code uptime}: the last day, as in {@link Uptime}
      * @param discovered present for a site of Traefik's labels, whose checks tell nothing of the application's speed
+     * @param label how the page names a wildcard host, such as {@code *.apps.example.org}
      */
     record Row(
             String name,
@@ -81,7 +83,8 @@ public final class PageJson {
             String hours,
             Optional<Double> uptime,
             Optional<Traffic> traffic,
-            Optional<Boolean> discovered) {}
+            Optional<Boolean> discovered,
+            Optional<String> label) {}
 
     /**
      * One backend on the status page. {@code status}, {@code state} and {@code weight} are as in
@@ -189,6 +192,7 @@ public final class PageJson {
                     uptime.hours(),
                     uptime.day(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
         }
 
@@ -210,7 +214,11 @@ public final class PageJson {
                     uptime.hours(),
                     uptime.day(),
                     stages.history().traffic(service.name().value()),
-                    service.route().map(any -> true));
+                    service.route().map(any -> true),
+                    service.route()
+                            .map(DiscoveredRoute::host)
+                            .filter(ClaimedHost::isPattern)
+                            .map(host -> service.name().value().replace(host.sample(), host.text())));
         }
 
         /**

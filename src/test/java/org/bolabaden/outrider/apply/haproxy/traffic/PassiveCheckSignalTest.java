@@ -16,13 +16,23 @@ import org.junit.jupiter.api.Test;
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
     private static final ServerCounters BEFORE =
-            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE);
+            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
+                        new ServerCounters(
+                                2,
+                                11,
+                                1_100,
+                                5_500,
+                                4,
+                                4,
+                                true,
+                                HttpCounters.NONE,
+                                SlidingMean.NONE,
+                                ServerFaults.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
@@ -30,7 +40,17 @@ class PassiveCheckSignalTest {
     void risingResponseErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, HttpCounters.NONE, SlidingMean.NONE)))
+                        new ServerCounters(
+                                2,
+                                11,
+                                1_100,
+                                5_500,
+                                3,
+                                5,
+                                true,
+                                HttpCounters.NONE,
+                                SlidingMean.NONE,
+                                ServerFaults.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
@@ -38,7 +58,17 @@ class PassiveCheckSignalTest {
     void requestsWithoutAByteInReturnAreAStall() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
+                        new ServerCounters(
+                                4,
+                                12,
+                                1_200,
+                                5_000,
+                                3,
+                                4,
+                                true,
+                                HttpCounters.NONE,
+                                SlidingMean.NONE,
+                                ServerFaults.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
@@ -46,16 +76,38 @@ class PassiveCheckSignalTest {
     void answeredTrafficTriggersNoCheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
-                        new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
+                        new ServerCounters(
+                                4,
+                                12,
+                                1_200,
+                                5_001,
+                                3,
+                                4,
+                                true,
+                                HttpCounters.NONE,
+                                SlidingMean.NONE,
+                                ServerFaults.NONE)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeTriggersNoCheck() {
-        ServerCounters idle = new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE);
+        ServerCounters idle = new ServerCounters(
+                0, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
 
         assertThat(PassiveCheckSignal.between(
-                        idle, new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE)))
+                        idle,
+                        new ServerCounters(
+                                1,
+                                11,
+                                1_100,
+                                5_000,
+                                3,
+                                4,
+                                true,
+                                HttpCounters.NONE,
+                                SlidingMean.NONE,
+                                ServerFaults.NONE)))
                 .isEmpty();
     }
 
@@ -67,7 +119,9 @@ class PassiveCheckSignalTest {
     @Test
     void anotherWorkerBeginsAnew() {
         assertThat(PassiveCheckSignal.between(
-                        BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, HttpCounters.NONE, SlidingMean.NONE)))
+                        BEFORE,
+                        new ServerCounters(
+                                1, 1, 10, 0, 9, 9, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -103,9 +157,10 @@ class PassiveCheckSignalTest {
     @Test
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
-        ServerCounters failing =
-                new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, HttpCounters.NONE, SlidingMean.NONE);
-        ServerCounters out = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, HttpCounters.NONE, SlidingMean.NONE);
+        ServerCounters failing = new ServerCounters(
+                2, 11, 1_100, 5_500, 4, 4, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+        ServerCounters out = new ServerCounters(
+                2, 11, 1_100, 5_500, 4, 4, false, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 

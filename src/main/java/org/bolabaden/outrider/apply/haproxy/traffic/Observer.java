@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.sync.WithheldChanges;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
+
+/**
+ * Compares what an observing Outrider would do with what HAProxy does. Time is an argument. Thread-safe.
+ *
+ * <p>A removal is unconfirmed until HAProxy takes the server out too, which makes it an outage. If HAProxy was first, the outage has no
+ * lead. A server that is down at the first reading, such as a standby, has no outage.
+ */
+public final class Observer {
+    // A server near the limit is slow on and off, which is one spell.
+    private static final Duration SPELL_GAP = Duration.ofSeconds(10);
+    // While the history does not collect them, further observations are dropped.
+    private static final int MAX_ENDED = 5_000;
+
+    private final Map<String, OpenObservation> open = new HashMap<>();
+    private final List<Observation> ended = new ArrayList<>();
+
+    /**
+     * Takes a reading and the one before it. Both are by {@code backend/server}, and empty if HAProxy did not respond.
+     *
+     * @param withheld must be older than the reading, or a removal that HAProxy has just confirmed would seem withdrawn
+     */
+    synchronized void read(
+            WithheldChanges withheld,
+            Map<String, ServerCounters> earlier,
+            Map<String, ServerCounters> now,
+            int threadGroups,
+            Instant at) {
+        Map.copyOf(open).forEach((server, one) -> {
+            if (now.containsKey(server)) {
+                one.count(earlier, now, threadGroups);
+            } else {
+                end(one.figures().interrupted());
+            }
+        });
+        now.forEach((server, counters) -> {
+            ServerCounters before = earlier.getOrDefault(server, counters);
+            boolean down = counters.faults().down();
+            boolean confirmed = follow(server, down, withheld, at);
+            if (!down) {
+                begin(server, withheld, at);
+            } else if (!confirmed && !before.faults().down() && before.inRotation()) {
+                end(new OpenObservation(Finding.OUTAGE, server, "HAProxy was first", at)
+                        .figures()
+                        .as(Finding.OUTAGE, Progress.ENDED));
+            }
+        });
+    }
+
+    /** Extends or ends the server's observation, and returns true if HAProxy has confirmed a removal. */
+    private boolean follow(String server, boolean down, WithheldChanges withheld, Instant at) {
+        OpenObservation one = open.get(server);
+        if (one == null) {
+            return false;
+        }
+        boolean removed = withheld.removed().containsKey(server);
+        if (one.figures().kind() == Finding.SLOW) {
+            if (withheld.lowered().containsKey(server)) {
+                one.extendTo(at);
+            }
+            if (down || removed || at.isAfter(one.figures().until().plus(SPELL_GAP))) {
+                end(one.figures().as(Finding.SLOW, Progress.ENDED));
+            }
+            return false;
+        }
+        one.extendTo(at);
+        if (down || !removed) {
+            end(one.figures().as(down ? Finding.OUTAGE : Finding.UNCONFIRMED, Progress.ENDED));
+        }
+        return down;
+    }
+
+    private void begin(String server, WithheldChanges withheld, Instant at) {
+        boolean removed = withheld.removed().containsKey(server);
+        String why = (removed ? withheld.removed() : withheld.lowered()).get(server);
+        if (why != null && !open.containsKey(server)) {
+            open.put(server, new OpenObservation(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
+        }
+    }
+
+    private void end(Observation last) {
+        open.remove(last.server());
+        if (ended.size() < MAX_ENDED) {
+            ended.add(last);
+        }
+    }
+
+    /** Returns the observations that have ended and are not stored yet, and then the ongoing ones. */
+    public synchronized List<Observation> unstored() {
+        return Stream.concat(ended.stream(), open.values().stream().map(OpenObservation::figures))
+                .toList();
+    }
+
+    /** Forgets the oldest of the ended observations. */
+    public synchronized void stored(int count) {
+        ended.subList(0, count).clear();
+    }
+}

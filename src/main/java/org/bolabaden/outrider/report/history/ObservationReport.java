@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.report.history;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import java.util.Locale;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
+import org.bolabaden.outrider.support.json.JsonRecord;
+
+/**
+ * What an observing Outrider would have gained and risked in a period. Pure.
+ *
+ * @param observing false if Outrider steers now, and adds no observations
+ */
+@RegisterForReflection
+public record ObservationReport(
+        boolean observing, ObservationGroup outages, ObservationGroup slow, ObservationGroup unconfirmed)
+        implements JsonRecord {
+    /**
+     * The observations of one kind. The sums cover the whole period.
+     *
+     * @param entries the newest ones
+     */
+    @RegisterForReflection
+    public record ObservationGroup(
+            String title,
+            String summary,
+            int count,
+            double seconds,
+            long requests,
+            long failed,
+            long retries,
+            List<Observation> entries) {}
+
+    public static ObservationReport of(boolean observing, List<Observation> all, int limit) {
+        return new ObservationReport(
+                observing,
+                group("Outages", "Outrider was ahead of HAProxy by", only(Finding.OUTAGE, all), limit),
+                group(
+                        "Slow or failing servers",
+                        "Outrider would have lowered a weight for",
+                        only(Finding.SLOW, all),
+                        limit),
+                group(
+                        "Removals that HAProxy never confirmed",
+                        "Outrider would have kept a server out for",
+                        only(Finding.UNCONFIRMED, all),
+                        limit));
+    }
+
+    private static List<Observation> only(Finding kind, List<Observation> all) {
+        return all.stream().filter(one -> one.kind() == kind).toList();
+    }
+
+    private static ObservationGroup group(String title, String action, List<Observation> all, int limit) {
+        double seconds =
+                Math.rint(1e3 * all.stream().mapToDouble(Observation::seconds).sum()) / 1e3;
+        long requests = all.stream().mapToLong(Observation::requests).sum();
+        long failed = all.stream().mapToLong(Observation::failed).sum();
+        long retries = all.stream().mapToLong(Observation::retries).sum();
+        String summary = all.isEmpty()
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "%s %.1f s. Requests sent there meanwhile: %d, failed: %d, retries: %d.",
+                        action,
+                        seconds,
+                        requests,
+                        failed,
+                        retries);
+        return new ObservationGroup(
+                title,
+                summary,
+                all.size(),
+                seconds,
+                requests,
+                failed,
+                retries,
+                all.stream().limit(limit).toList());
+    }
+}
