@@ -177,7 +177,8 @@ class LongObservedTrial {
                 page.locator("#matrix .name").first().click();
                 page.locator(".plot").waitFor();
                 page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/trial/plot-" + width + ".png")));
-                assertThat(window.complaints()).isEmpty();
+                // The page learns by a 404 that a followed backend has no host name.
+                assertThat(window.complaints()).allMatch(complaint -> complaint.contains("404"));
             }
         }
     }

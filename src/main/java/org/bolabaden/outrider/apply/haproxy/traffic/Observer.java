@@ -20,6 +20,8 @@ import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
 public final class Observer {
     // A server near the limit is slow on and off, which is one spell.
     private static final Duration SPELL_GAP = Duration.ofSeconds(10);
+    // HAProxy's own health check confirms most removals within this time.
+    private static final Duration CONFIRMATION = Duration.ofSeconds(30);
     // While the history does not collect them, further observations are dropped.
     private static final int MAX_ENDED = 5_000;
 
@@ -94,6 +96,13 @@ public final class Observer {
         if (ended.size() < MAX_ENDED) {
             ended.add(last);
         }
+    }
+
+    /** Returns true if HAProxy may soon confirm a removal, so that a late reading would overstate Outrider's lead. */
+    synchronized boolean awaitsConfirmation() {
+        return open.values().stream()
+                .map(OpenObservation::figures)
+                .anyMatch(one -> one.kind() == Finding.UNCONFIRMED && one.seconds() < CONFIRMATION.toSeconds());
     }
 
     /** Returns the observations that have ended and are not stored yet, and then the ongoing ones. */

@@ -37,6 +37,7 @@ public final class PassiveChecks implements Stage {
     private static final int IDLE_READINGS = 10;
     private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
     private static final int SHARE = 100;
+    private static final int SHARE_WHILE_TIMING = 10;
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
     private static final Duration LAST_READING = Duration.ofSeconds(2);
 
@@ -95,7 +96,8 @@ public final class PassiveChecks implements Stage {
         // One reading that meets a garbage collection would otherwise make the applier ask for the worker itself.
         long quicker = Math.min(took, tookBefore);
         tookBefore = took;
-        pause = Math.clamp(quicker * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        int share = observer.awaitsConfirmation() ? SHARE_WHILE_TIMING : SHARE;
+        pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
         applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
         return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
