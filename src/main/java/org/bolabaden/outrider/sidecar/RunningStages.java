@@ -63,7 +63,10 @@ final class RunningStages {
         MissingPrograms.of(running.settings().templates(), System.getenv().getOrDefault("PATH", ""))
                 .forEach(line ->
                         stages().events().emit(Event.warn("program_missing").reason(line)));
-        stages().events().emit(Event.info("started").reason(running.registry() + ", configuration loaded"));
+        stages().events()
+                .emit(Event.info("started")
+                        .reason("version " + running.registry().version() + " ("
+                                + running.registry().services().size() + " services), configuration loaded"));
     }
 
     /** Stops the stages. The proxies keep their last state. */

@@ -135,8 +135,8 @@ final class ServiceCauses {
                         .flatMap(backend -> names.ofContainer(backend).stream())
                         .map(StepFault::next)
                         .findFirst()
-                        .orElse((dead ? "Look at its containers or programs, and their logs. " : "")
-                                + "'outrider explain " + service.name() + "' says more."),
+                        .orElse((dead ? "Look at its backends and their logs. " : "") + "'outrider explain "
+                                + service.name() + "' says more."),
                 dead ? lastChange(all) : facts.now(),
                 Cause.About.ofService(service.name()),
                 down);
@@ -191,7 +191,7 @@ final class ServiceCauses {
                 why(backend),
                 names.ofContainer(backend)
                         .map(StepFault::next)
-                        .orElse("Look at that container or program, and its log. 'outrider probe " + service.name()
+                        .orElse("Look at that backend and its log. 'outrider probe " + service.name()
                                 + "' checks it again."),
                 backend.since(),
                 new Cause.About(Optional.of(backend.node()), Optional.of(service.name()), Optional.of(backend.name())),

@@ -52,7 +52,7 @@ class TrueCausesIT {
                                     "status",
                                     "2 sites are down: blog.example.org and wiki.example.org, because the certificate of alder is not trusted here"))
                     .contains("discovery.ca_file")
-                    .doesNotContain("docker ps", "Look at its containers");
+                    .doesNotContain("docker ps", "Look at its backends");
         }
     }
 }

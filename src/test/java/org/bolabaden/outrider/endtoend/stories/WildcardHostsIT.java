@@ -182,6 +182,8 @@ class WildcardHostsIT {
         assertThat(birch.outrider().run("status").text()).doesNotContain("http: {");
         assertThat(birch.outrider().run("explain", "pr-7.apps.example.org").text())
                 .contains("wildcard.apps.example.org", alder.name());
+        assertThat(birch.outrider().json("/api/v1/page").findValuesAsText("label"))
+                .contains("*.apps.example.org");
     }
 
     /** Returns the status, or curl's error if the certificate is not the authority's for that name. */
