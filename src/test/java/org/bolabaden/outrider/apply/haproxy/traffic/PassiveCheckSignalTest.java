@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
-    private static final ServerCounters BEFORE =
-            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+    private static final ServerCounters BEFORE = new ServerCounters(
+            2, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE, new ServerFaults(false, 5, 2, 0));
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
