@@ -204,6 +204,7 @@ fi
 if [ $DRY = yes ]; then exit; fi
 if [ $START = no ]; then
     "$HERE/bootstrap.sh" --no-input --no-start
+    name_lost_addresses
     exit
 fi
 "$HERE/bootstrap.sh" --no-input

@@ -30,6 +30,7 @@ bring_edits() { # FUNCTION THAT STARTS THE NODE, TARGET, ITS FURTHER ARGUMENT...
     local name=${NEW[NODE]} node=$WORK/nodes/${NEW[NODE]}
     if [ $HAS_EDITS = no ]; then return; fi
     "$@" --no-start &>"$WORK/start" || { start_failed && exit 1; }
+    mv "$WORK/start" "$WORK/files-made"
     # Beside the owner's Traefik, watcher.yaml is made only once the host has Outrider's image.
     if ! on "$2" test -e "${HOST[etc]}/watcher.yaml" </dev/null; then
         warn "$name starts without your edits. Afterwards, run: sudo outrider apply"

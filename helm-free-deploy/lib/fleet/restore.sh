@@ -80,7 +80,7 @@ restore_node() { # FILE TARGET
     [ "$FAILED" -eq 0 ] || exit 1
     say "$name is restored at ${NEW[NODE_ADDRESS]}; start your own containers there again"
     say_what_was_down "$name"
-    grep -F "the lost host's" "$WORK/start" || true
+    grep -hsF "the lost host's" "$WORK"/{files-made,start} | sort -u || true
     if [ "${BACKUP[DNS]}" = none ] && [ -z "$(published_addresses "$1")" ]; then say "in DNS, put this host's public address in place of the lost one's"; fi
     pass_on_traefik_reports "${LIVING[@]}"
     pass_on_traefik_report "$name" "$WORK/start"
