@@ -129,7 +129,7 @@ say_containers() {
         if [ -n "$services" ]; then step "$action $services"; fi
     done
     if [[ ${PLANNED[traefik]:-} =~ ^re(place|start)$ ]]; then say "     Traefik starts anew: $(traefik_restart_cost)"; fi
-    if renames_for_outrider; then say "     Outrider stops meanwhile, and watcher.yaml gets the entry points' new names"; fi
+    if renames_for_outrider; then say "     Outrider stops meanwhile, and then writes its files anew by 'outrider render --overwrite'"; fi
     if [ "${PLANNED[haproxy]:-}" = replace ]; then say "     HAProxy starts anew: connections to databases and WebSockets to other nodes end"; fi
     if [[ " $(planned replace) " == *" redis "* ]]; then
         say "     Redis here is away for some seconds; of several nodes upgrade.sh moves its primary to another one first"

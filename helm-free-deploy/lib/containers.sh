@@ -287,7 +287,15 @@ roll_to_new_names() {
     give_routers_both_names
     if roll traefik; then WRITE=yes finish_renaming; else exit=1; fi
     if [ -n "$outrider" ]; then docker restart "$outrider" >/dev/null; fi
+    return_routers
     return $exit
+}
+
+# Outrider takes the file of give_routers_both_names for edited by hand, and would not write it again.
+return_routers() {
+    local until=$((SECONDS + 120))
+    until outrider_here status --live &>/dev/null </dev/null || [ $SECONDS -ge $until ]; do sleep 1; done
+    outrider_here render --overwrite >/dev/null </dev/null || warn "Outrider may not update its routers yet: sudo outrider render --overwrite"
 }
 
 start_containers() {

@@ -89,7 +89,7 @@ renames_for_outrider() {
     return 1
 }
 
-# The old and the new Traefik read the same files, and each ignores the name that it lacks. Outrider would revert this, so stop it first.
+# The old and the new Traefik read the same files, and each ignores the name that it lacks. Outrider has to be stopped meanwhile.
 give_routers_both_names() {
     local name
     for name in "${!SUCCESSOR[@]}"; do

@@ -33,6 +33,8 @@ settle_restored_node() { # TARGET NAME
     for key in DOMAIN ACME_EMAIL; do NEW[$key]=${BACKUP[$key]}; done
     for key in OUTRIDER_BUILD OUTRIDER_IMAGE; do NEW[$key]=${SETTINGS[$key]}; done
     NEW[BOLABADEN_ETC]=${HOST[etc]} NEW[BOLABADEN_STATE]=${BUNDLE_HOME%/*}
+    # The backup may be older than the fleet's firewall rules.
+    if [ "${SETTINGS[ADDRESS_GUARD]}" = yes ]; then NEW[ADDRESS_GUARD]=yes; fi
     take_primary
 }
 

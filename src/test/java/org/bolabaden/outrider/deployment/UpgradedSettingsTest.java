@@ -116,7 +116,7 @@ class UpgradedSettingsTest {
 
         assertThat(trusted(settings, "web")).containsExactly("10.8.0.1", "10.8.0.2");
         assertThat(trusted(settings, "websecure")).contains("10.8.0.2", "198.51.100.0/24");
-        assertThat(settings.at("/entryPoints/mail")).hasToString("{\"address\":\":2525\"}");
+        assertThat(settings.at("/entryPoints/mail")).hasToString("{\"address\":\":2525\",\"reusePort\":\"true\"}");
         assertThat(settings.at("/entryPoints/web/proxyProtocol").toString()).contains("10.8.0.2", "192.0.2.1");
         assertThat(settings.at("/entryPoints/websecure/proxyProtocol").toString())
                 .contains("10.8.0.2", "192.0.2.2");
