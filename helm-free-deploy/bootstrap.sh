@@ -223,13 +223,13 @@ if [ $DRY = no ]; then
         look
         WRITE=yes make_guard
         load_guard
-        advise_on_guard
         WRITE=yes add_docker_address
         rm -f "$(unfinished)"
         remember_loaded
         "$HERE/check-firewall.sh" "${SETTINGS[DOCKER_ADDRESS]}" "${SETTINGS[BOLABADEN_ETC]}" || warn "the firewall cannot be read"
         if has_profile redis; then must "Redis or its Sentinel does not take a setting" tell_running_redis; fi
         if runs_outrider; then outrider_here status || true; fi
+        advise_on_guard
     fi
 fi
 advise_on_registry
