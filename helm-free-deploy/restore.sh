@@ -105,17 +105,18 @@ republish() {
     if [ -z "$PUBLIC" ] || published_addresses "$FILE" | grep -ixF -- "$PUBLIC" >/dev/null; then return; fi
     rewrite "$WORK/etc/watcher.yaml" outrider_alone node publish "$PUBLIC"
     for address in $LOST; do
-        if [[ $address == *:* && $PUBLIC != *:* || $address != *:* && $PUBLIC == *:* ]]; then
-            warn "the lost host's $address is no longer published: add this host's to dns.address in $ETC/watcher.yaml"
-        else
-            readdress_yaml "$WORK/etc/watcher.yaml" "$address" "$PUBLIC"
-        fi
+        if same_family "$address" "$PUBLIC"; then readdress_yaml "$WORK/etc/watcher.yaml" "$address" "$PUBLIC"; fi
     done
 }
 
 # The owner's own files may mean something else by an address, so they are only named.
 name_lost_addresses() {
     local address file
+    for address in $LOST; do
+        if ! same_family "$address" "$PUBLIC" && ! grep -qwF -- "$address" "$ETC/watcher.yaml"; then
+            warn "the lost host's $address is no longer published: add this host's to dns.address in $ETC/watcher.yaml"
+        fi
+    done
     for address in $FORMER $LOST; do
         if [ "$address" = "$PUBLIC" ] || has_address "$address"; then continue; fi
         while IFS= read -r file; do
@@ -182,6 +183,7 @@ if [ -e "$ETC/node.env" ]; then
     [ "$(sha256sum <"$FILE")" = "$(cat "$STATE/.restored" 2>/dev/null)" ] ||
         die "nothing was changed: this host is a node already. To put the backup in its place, first run: sudo outrider uninstall"
     say "this backup is unpacked here already"
+    LOST=$(lost_addresses "$FILE" has_address)
 else
     check_sources
     check_fleet_is_gone

@@ -3,8 +3,10 @@
 
 has_address() { ip -o addr show | awk '{ sub("/.*", "", $4); print $4 }' | grep -ixF -- "$1" >/dev/null; } # ADDRESS
 
+same_family() { [[ $1 == *:* && $2 == *:* || $1 != *:* && $2 != *:* ]]; } # ADDRESS ADDRESS
+
 check_family() { # FORMER NEW
-    if [[ $1 == *:* && $2 != *:* || $1 != *:* && $2 == *:* ]]; then
+    if ! same_family "$1" "$2"; then
         die "nothing was changed: the node has $1, expected a new address of the same IP version and not $2"
     fi
 }

@@ -55,6 +55,7 @@ class LongKeptFleet {
 
     private static void theFirstHostIsRestored(Host first, Host second, Host spare) {
         first.sh(InstallerHosts.PUBLISH);
+        second.sh(InstallerHosts.PUBLISH.replace("11", "12"));
         second.sh("ssh 10.99.0.11 outrider backup - >/run/node1.tar.gz");
         String restore = "outrider restore /run/node1.tar.gz ssh://root@10.99.0.13:2222";
         assertThat(second.tries(restore).said()).contains("node1.example.org still answers at 10.99.0.11");
