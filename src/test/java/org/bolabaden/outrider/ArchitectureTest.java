@@ -164,7 +164,7 @@ class ArchitectureTest {
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);
 
-        assertThat(writers).containsOnly("HeldCertificates", "OrderFiles", "EarlierRelease");
+        assertThat(writers).containsOnly("HeldCertificates", "OrderFiles", "UpgradeDetector");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.plan;
 
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -9,17 +9,17 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 record Decision(Candidate server, ServerRule rule) {
 
     ServerPlan block() {
-        return plan(Admin.MAINT, Handling.out(server, Order.BLOCK), finding());
+        return plan(Admin.MAINT, ServerHandling.out(server, Order.BLOCK), finding());
     }
 
     ServerPlan omit() {
-        return plan(Admin.MAINT, Handling.out(server, Order.OMIT), finding());
+        return plan(Admin.MAINT, ServerHandling.out(server, Order.OMIT), finding());
     }
 
     ServerPlan drain() {
         String why =
                 server.word() + ", takes no new sessions: " + server.drain().orElse("");
-        return plan(Admin.DRAIN, Handling.out(server), why);
+        return plan(Admin.DRAIN, ServerHandling.out(server), why);
     }
 
     ServerPlan serve() {
@@ -50,7 +50,7 @@ record Decision(Candidate server, ServerRule rule) {
     /** Maintenance, unlike weight 0, shuts the sessions that hang on a dead server ({@code on-marked-down shutdown-sessions}). */
     ServerPlan takeOut() {
         PoolFacts pool = server.pool();
-        ServerPlan out = plan(Admin.MAINT, Handling.out(server), finding());
+        ServerPlan out = plan(Admin.MAINT, ServerHandling.out(server), finding());
         if (pool.panic().isPresent() && server.backend().local() && pool.peerServes()) {
             out = out.because("panic, but a peer that is up serves");
         }
@@ -63,7 +63,7 @@ record Decision(Candidate server, ServerRule rule) {
         String refused = server.drain()
                 .map(drain -> "; " + drain + ", but no other backend can serve")
                 .orElse("");
-        return plan(Admin.READY, Handling.ready(server, rule), why + refused);
+        return plan(Admin.READY, ServerHandling.ready(server, rule), why + refused);
     }
 
     private String finding() {
@@ -82,7 +82,7 @@ record Decision(Candidate server, ServerRule rule) {
                 : "healthy, serves because no local backend does";
     }
 
-    private ServerPlan plan(Admin admin, Handling handling, String reason) {
+    private ServerPlan plan(Admin admin, ServerHandling handling, String reason) {
         Role role = admin == Admin.READY ? server.role() : Role.ACTIVE;
         Backend backend = server.backend();
         return ServerPlan.of(backend, admin, role, server.pool().input().address(backend), rule, reason, handling);

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.SiteClosure;
-import org.bolabaden.outrider.health.outliers.Rotation;
+import org.bolabaden.outrider.health.outliers.BackendsInRotation;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -27,7 +27,7 @@ public record Plan(
         Forwarding forwarding,
         FleetPart fleet,
         Map<ServiceName, SiteClosure> closed)
-        implements Rotation {
+        implements BackendsInRotation {
     /** The plan before anything is known. */
     public static final Plan EMPTY = new Plan(0, Map.of());
 

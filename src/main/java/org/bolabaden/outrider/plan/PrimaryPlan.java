@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -37,7 +37,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 .map(drain -> server.admin() != Admin.READY
                         ? server.because(drain.toString())
                         : drain.forced()
-                                ? server.overruled(ServerRule.DRAIN, Admin.DRAIN, server.reason(), Handling.PLAIN)
+                                ? server.overruled(ServerRule.DRAIN, Admin.DRAIN, server.reason(), ServerHandling.PLAIN)
                                         .because("takes no new sessions: " + drain)
                                 : server.because(drain + ", but no other backend can serve"))
                 .orElse(server);
@@ -76,7 +76,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 circumstances.address(backend),
                 ServerRule.PRIMARY,
                 reason,
-                Handling.of(order));
+                ServerHandling.of(order));
     }
 
     private ServerPlan out(Backend backend, String what, String why) {

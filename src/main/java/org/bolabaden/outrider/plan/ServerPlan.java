@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.WeightShare;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The desired state of one server.
@@ -29,7 +29,7 @@ public record ServerPlan(
         Optional<InetAddress> address,
         ServerRule rule,
         String reason,
-        Handling handling,
+        ServerHandling handling,
         Optional<WeightShare> share) {
 
     /** Returns the plan of a server that has its full weight if it is ready, and else none. */
@@ -40,7 +40,7 @@ public record ServerPlan(
             Optional<InetAddress> address,
             ServerRule rule,
             String reason,
-            Handling handling) {
+            ServerHandling handling) {
         Weight weight = admin == Admin.READY ? backend.weight() : Weight.ZERO;
         return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
     }
@@ -50,7 +50,7 @@ public record ServerPlan(
     }
 
     /** HAProxy's administrative states. */
-    public enum Admin implements Worded {
+    public enum Admin implements LowerCaseEnum {
         /** The server takes new sessions. */
         READY,
         /** The server takes no new sessions; those it has go on. */
@@ -60,7 +60,7 @@ public record ServerPlan(
     }
 
     /** Whether a server is an active member of its pool, or a backup. */
-    public enum Role implements Worded {
+    public enum Role implements LowerCaseEnum {
         /** The server serves whenever it is ready. */
         ACTIVE,
         /** The server is healthy, but serves only when no active one is left: HAProxy's {@code backup}. */
@@ -84,7 +84,7 @@ public record ServerPlan(
     }
 
     /** Returns the plan that a later rule puts in the place of this one. */
-    ServerPlan overruled(ServerRule by, Admin state, String why, Handling how) {
+    ServerPlan overruled(ServerRule by, Admin state, String why, ServerHandling how) {
         return of(backend, state, Role.ACTIVE, address, by, why, how);
     }
 

@@ -5,7 +5,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The rules that decide a server's state, weight and reason, in their order. Pure.
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.Worded;
  * <p>Their names are public: {@code explain} and the API show the last one that acted. architecture.md has them as a table.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
-public enum ServerRule implements Worded {
+public enum ServerRule implements LowerCaseEnum {
     // The first of these that applies gives the server its state.
     PRIMARY(Candidate::hasPrimary, PrimaryPlan::of),
     FORBIDDEN(Candidate::isForbidden, Decision::block),

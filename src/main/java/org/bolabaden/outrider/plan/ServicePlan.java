@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.outliers.Rotation;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.health.outliers.BackendsInRotation;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
 
 /**
@@ -26,7 +26,7 @@ public record ServicePlan(
         Map<BackendId, String> muted,
         boolean exclusive,
         PoolOptions options)
-        implements Rotation.Members {
+        implements BackendsInRotation.Members {
     public ServicePlan {
         servers = List.copyOf(servers);
         muted = Map.copyOf(muted);

@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
 import org.bolabaden.outrider.fleet.watch.ContainerWatch;
+import org.bolabaden.outrider.health.followed.FallGuards;
 import org.bolabaden.outrider.health.followed.FollowedChecks;
 import org.bolabaden.outrider.health.followed.ProxyReport;
-import org.bolabaden.outrider.health.followed.WrittenFalls;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -40,7 +40,7 @@ record CheckStages(
         ReplicaWatch replicas,
         StandbyWatch standbys,
         FollowedChecks followed,
-        WrittenFalls falls) {
+        FallGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(ProbeListener health, RecentChecks recent, OwnChecks counts, ReplicaWatch replicas)
             implements ProbeListener {
@@ -79,7 +79,7 @@ record CheckStages(
         ReplicaWatch replicas = new ReplicaWatch(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
-        WrittenFalls falls = new WrittenFalls(health);
+        FallGuards falls = new FallGuards(health);
         StandbyWatch standbys = new StandbyWatch(
                 health::of,
                 port -> later.engine()

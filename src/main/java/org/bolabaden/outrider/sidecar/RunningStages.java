@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.sync.EarlierRelease;
+import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.KnownNodes;
@@ -54,7 +54,7 @@ final class RunningStages {
         stages().planner().start();
         Configuration running = stages().running();
         followed = Optional.of(running);
-        EarlierRelease.mark(running.settings().stateDir());
+        UpgradeDetector.mark(running.settings().stateDir());
         all.forEach(stage -> {
             stage.start();
             stage.configure(running);

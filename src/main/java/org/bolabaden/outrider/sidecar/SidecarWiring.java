@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
-import org.bolabaden.outrider.apply.haproxy.sync.EarlierRelease;
+import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.config.distribution.editions.EditionStage;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -31,15 +31,15 @@ import org.bolabaden.outrider.config.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.docker.faults.LoginNotes;
+import org.bolabaden.outrider.fleet.docker.faults.AuthWarnings;
 import org.bolabaden.outrider.fleet.peers.SealedFetch;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.saved.RestoredNames;
 import org.bolabaden.outrider.fleet.traefik.RouterCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
-import org.bolabaden.outrider.health.outliers.FullCopies;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
+import org.bolabaden.outrider.health.outliers.SaturatedCopies;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -51,7 +51,7 @@ import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.report.frontdoor.BackendCertificates;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.frontdoor.NameLookups;
-import org.bolabaden.outrider.report.frontdoor.WayWatch;
+import org.bolabaden.outrider.report.frontdoor.RouteMonitor;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
@@ -115,7 +115,7 @@ class SidecarWiring {
         running.addAll(List.of(new FailingParts(events, running::heartbeats)));
         Optional<OtlpExport> otlp =
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
-        boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
+        boolean upgraded = UpgradeDetector.ranHere(settings.stateDir());
 
         RestoredNames.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
@@ -248,7 +248,7 @@ class SidecarWiring {
                                 .discovered()
                                 .map(DiscoveredRouting::unlikeGuards)
                                 .orElse(Set.of()),
-                        new FullCopies(
+                        new SaturatedCopies(
                                 () -> configuration.peers().fleet().healthyRoutes(),
                                 configuration.discovery().healthyRoutes()::full),
                         checks::probeOnce),
@@ -271,10 +271,11 @@ class SidecarWiring {
         all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
         all.addAll(List.of(stages.certificates(), stages.frontDoor()));
         all.addAll(List.of(stages.discovery(), orders));
-        all.add(Chore.retryWrites(context.vertx(), List.of(stages.drains(), stages.peers(), stages.registry())));
-        all.add(new LoginNotes(stages.discovery()::containers, poller::running));
+        all.add(PeriodicTask.retryWrites(context.vertx(), List.of(stages.drains(), stages.peers(), stages.registry())));
+        all.add(new AuthWarnings(stages.discovery()::containers, poller::running));
         all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
-        all.addAll(List.of(registryWatcher(), stages.history(), stages.verdict(), Chore.releasePages(context.vertx())));
+        all.addAll(List.of(
+                registryWatcher(), stages.history(), stages.verdict(), PeriodicTask.releasePages(context.vertx())));
         all.add(new PublicListener(context.readers(), stages.history(), context.events()));
         return all;
     }
@@ -315,7 +316,7 @@ class SidecarWiring {
                         backend -> checks.health().of(backend).flatMap(BackendHealth::last),
                         checks.engine()::probeOnce,
                         checks.engine()::doubt),
-                new WayWatch.Inputs(
+                new RouteMonitor.Inputs(
                         proxies.haproxy().map(stage -> new HaproxyFrontends(stage, context.settings())),
                         proxies.traefikMetrics(),
                         checks.counts(),

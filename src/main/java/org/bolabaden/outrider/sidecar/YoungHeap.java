@@ -13,9 +13,9 @@ import org.graalvm.nativeimage.RuntimeOptions;
  * <p>It is set as a share, since the size cannot be changed after the start. An {@code -Xmn} overrides it.
  */
 final class YoungHeap implements Stage {
-    private static final long LEAST_BYTES = 3 << 20;
+    private static final long MIN_BYTES = 3 << 20;
     private static final long BYTES_PER_SERVICE = 18 << 10;
-    private static final int MOST_PERCENT = 12;
+    private static final int MAX_PERCENT = 12;
 
     @Override
     public void configure(Configuration running) {
@@ -29,7 +29,7 @@ final class YoungHeap implements Stage {
     }
 
     private static int percent(int services, long heapBytes) {
-        long wanted = Math.max(LEAST_BYTES, services * BYTES_PER_SERVICE);
-        return Math.clamp(Math.ceilDiv(100 * wanted, heapBytes), 1, MOST_PERCENT);
+        long wanted = Math.max(MIN_BYTES, services * BYTES_PER_SERVICE);
+        return Math.clamp(Math.ceilDiv(100 * wanted, heapBytes), 1, MAX_PERCENT);
     }
 }

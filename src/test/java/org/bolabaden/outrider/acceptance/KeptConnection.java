@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** An HTTP keep-alive connection. */
 final class KeptConnection {
-    private static final int MOST_REQUESTS = 1_000;
+    private static final int MAX_REQUESTS = 1_000;
 
     private final String address;
     private final String host;
@@ -55,7 +55,7 @@ final class KeptConnection {
                 open &= !lower.equals("connection: close");
             }
             String body = new String(in.readNBytes(length), StandardCharsets.UTF_8).strip();
-            if (++requests == MOST_REQUESTS || !open) {
+            if (++requests == MAX_REQUESTS || !open) {
                 close();
             }
             return Optional.of(

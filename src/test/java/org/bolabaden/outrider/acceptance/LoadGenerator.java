@@ -44,9 +44,9 @@ final class LoadGenerator {
 
     // With this many keep-alive requests pending, new ones are skipped: a slow machine gets less load, not a growing
     // queue.
-    private static final int MOST_KEPT = 50;
+    private static final int MAX_KEPT = 50;
 
-    private final Semaphore visitors = new Semaphore(MOST_KEPT);
+    private final Semaphore visitors = new Semaphore(MAX_KEPT);
     private final Queue<KeptConnection> idle = new ConcurrentLinkedQueue<>();
     private final AtomicReference<List<String>> addresses = new AtomicReference<>(List.of());
     private final String dns;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @GuardsOrWrites
 class ApiTlsIT {
     private static final String STATUS = "/api/v1/status";
-    private static final int MOST_FROM_ONE_ADDRESS = 128;
+    private static final int MAX_FROM_ONE_ADDRESS = 128;
 
     @TempDir
     static Path shared;
@@ -163,7 +163,7 @@ class ApiTlsIT {
         start();
         List<Socket> silent = new ArrayList<>();
         try {
-            for (int i = 0; i < MOST_FROM_ONE_ADDRESS + 40; i++) {
+            for (int i = 0; i < MAX_FROM_ONE_ADDRESS + 40; i++) {
                 silent.add(new Socket("127.0.0.1", sidecar.port()));
             }
             // Sooner than a handshake may take, after which all of them are closed.

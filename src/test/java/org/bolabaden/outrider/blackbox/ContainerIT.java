@@ -33,7 +33,7 @@ class ContainerIT {
     private static final String IMAGE =
             "localhost/outrider-it:" + ProcessHandle.current().pid();
     // The C library, its loader and zlib.
-    private static final long MOST_BYTES_BESIDE_THE_EXECUTABLE = 4_000_000;
+    private static final long MAX_BYTES_BESIDE_THE_EXECUTABLE = 4_000_000;
     // Without waiting for the interval of two seconds. How fast it is otherwise, bench/run measures.
     private static final Duration LATEST_FIRST_CHECK = Duration.ofMillis(1500);
     private static boolean broughtBase;
@@ -104,7 +104,7 @@ class ContainerIT {
         long bytes = Long.parseLong(inspect(IMAGE, "{{.Size}}"));
         System.out.println("ContainerIT: image of " + bytes / 1_000_000.0 + " MB");
 
-        assertThat(bytes - Debian.executable().toFile().length()).isLessThan(MOST_BYTES_BESIDE_THE_EXECUTABLE);
+        assertThat(bytes - Debian.executable().toFile().length()).isLessThan(MAX_BYTES_BESIDE_THE_EXECUTABLE);
         assertThat(inspect(IMAGE, "{{.Config.User}}")).isEqualTo("65532:65532");
         assertThat(
                         inspect(

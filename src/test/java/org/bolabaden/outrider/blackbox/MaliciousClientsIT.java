@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that try to exhaust the HTTP API, to read it through another user's browser, or to guess the token. */
 class MaliciousClientsIT {
-    private static final int MOST_FROM_ONE_ADDRESS = 128;
-    private static final int MOST_READERS = 64;
+    private static final int MAX_FROM_ONE_ADDRESS = 128;
+    private static final int MAX_READERS = 64;
 
     @TempDir
     static Path directory;
@@ -128,12 +128,12 @@ class MaliciousClientsIT {
     void oneAddressHasSoManyConnectionsAndNoMore() throws IOException {
         List<Socket> open = new ArrayList<>();
         try {
-            for (int i = 0; i < 2 * MOST_FROM_ONE_ADDRESS; i++) {
+            for (int i = 0; i < 2 * MAX_FROM_ONE_ADDRESS; i++) {
                 open.add(connect());
             }
             await().atMost(PATIENCE)
                     .until(() ->
-                            open.stream().filter(MaliciousClientsIT::isClosed).count() >= MOST_FROM_ONE_ADDRESS);
+                            open.stream().filter(MaliciousClientsIT::isClosed).count() >= MAX_FROM_ONE_ADDRESS);
         } finally {
             for (Socket socket : open) {
                 socket.close();
@@ -149,7 +149,7 @@ class MaliciousClientsIT {
         String follow = "GET /api/v1/events HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n";
         List<Socket> readers = new ArrayList<>();
         try {
-            for (int i = 0; i < MOST_READERS; i++) {
+            for (int i = 0; i < MAX_READERS; i++) {
                 Socket reader = connect();
                 say(reader, follow);
                 assertThat(line(reader)).contains(" 200 ");
@@ -279,7 +279,7 @@ class MaliciousClientsIT {
                     + "Authorization: Bearer correct-horse-battery\r\n\r\n";
             say(operator, wish);
             assertThat(line(operator)).contains(" 200 ");
-            for (int i = 0; i < 2 * MOST_FROM_ONE_ADDRESS; i++) {
+            for (int i = 0; i < 2 * MAX_FROM_ONE_ADDRESS; i++) {
                 held.add(connect());
             }
 

@@ -21,7 +21,7 @@ final class OpenApiDocument {
     /** The server refuses a malformed, oversized or unacceptable request before any code of ours can give the answer a body. */
     private static final Set<Integer> MAY_BE_EMPTY = Set.of(400, 406, 413, 414, 431);
 
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMED = 10;
 
     private record Route(Pattern path, JsonNode methods) {}
 
@@ -96,7 +96,7 @@ final class OpenApiDocument {
         }
         return compiled.computeIfAbsent(schema, this::compile).validate(body, InputFormat.JSON).stream()
                 .map(Object::toString)
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .toList();
     }
 

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.routing.CheckedCopies;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.RoutingMemory;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -123,10 +123,10 @@ final class CaseNode {
     }
 
     /** The leases of the last decision are on the disk by now, and Traefik has loaded its routers. */
-    private PassFacts passing(CasePeers peers) {
-        return new PassFacts(
-                routing.discovered().map(last -> last.passed().toStore()).orElse(PassFacts.NONE.stored()),
-                passedRouters().stream().mapToLong(PassedRouters::mark).findFirst(),
+    private PassthroughFacts passing(CasePeers peers) {
+        return new PassthroughFacts(
+                routing.discovered().map(last -> last.passed().toStore()).orElse(PassthroughFacts.NONE.stored()),
+                passedRouters().stream().mapToLong(PassthroughRouters::mark).findFirst(),
                 false,
                 peers.portTests(),
                 Set.of(),
@@ -166,12 +166,12 @@ final class CaseNode {
         return TemplateModelBuilder.of(settings, "of-the-case", plan, routers).apply(template);
     }
 
-    Optional<PassedRouters> passedRouters() {
+    Optional<PassthroughRouters> passedRouters() {
         return routing.planned()
                 .files()
                 .routers()
                 .getOrDefault(RouterFile.PASSED, Optional.empty())
-                .map(PassedRouters.class::cast);
+                .map(PassthroughRouters.class::cast);
     }
 
     String address() {

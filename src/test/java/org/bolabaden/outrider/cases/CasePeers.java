@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
@@ -52,22 +52,23 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
     }
 
     FleetFacts.LinkFacts links() {
-        Map<NodeEntryPoint, HopTestResult> tests = new HashMap<>();
+        Map<NodeEntryPoint, HopProbeResult> tests = new HashMap<>();
         all.forEach(peer -> tests.put(
-                new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopTestResult(edge(peer), true, true, true)));
+                new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopProbeResult(edge(peer), true, true, true)));
         return new FleetFacts.LinkFacts(
                 new KnownHops("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
                 Links.WHOLE,
                 dead);
     }
 
-    PassedPortTests.Results portTests() {
-        return new PassedPortTests.Results(
+    PassthroughPortProbes.Results portTests() {
+        return new PassthroughPortProbes.Results(
                 ports(all.stream()), ports(all.stream().filter(peer -> dead.containsKey(peer.name))));
     }
 
-    private static Set<PassedPortTests.Port> ports(Stream<CaseNode> peers) {
-        return peers.map(peer -> new PassedPortTests.Port(edge(peer), HTTPS)).collect(Collectors.toSet());
+    private static Set<PassthroughPortProbes.Port> ports(Stream<CaseNode> peers) {
+        return peers.map(peer -> new PassthroughPortProbes.Port(edge(peer), HTTPS))
+                .collect(Collectors.toSet());
     }
 
     private static Endpoint edge(CaseNode peer) {

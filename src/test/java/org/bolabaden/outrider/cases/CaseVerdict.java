@@ -26,9 +26,9 @@ import org.bolabaden.outrider.report.verdict.EdgeEvidence;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Findings;
 import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
 import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Gathers a node's state at the end of a case, and prints the product's verdict on it. */
@@ -62,7 +62,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
     private NodeState state(TraefikConfig written) {
         Configuration running = node.routing().running();
         Plan plan = WantedServices.of(node.plan());
-        List<WayEvidence> ways = new SimulatedWays()
+        List<RouteEvidence> ways = new SimulatedWays()
                 .watch(
                         new PlanUpdate(node.plan(), running, false, false, now, 0),
                         node.traefik(),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SystemdUnitTest {
     // In tenths; what systemd calls "OK" ends at 49, a service without any sandbox has 96.
-    private static final String MOST_EXPOSED = "20";
+    private static final String MAX_EXPOSED = "20";
 
     @TempDir
     Path directory;
@@ -51,7 +51,7 @@ class SystemdUnitTest {
                         "systemd-analyze",
                         "security",
                         "--offline=true",
-                        "--threshold=" + MOST_EXPOSED,
+                        "--threshold=" + MAX_EXPOSED,
                         unit().toString()),
                 Map.of());
 

@@ -21,7 +21,7 @@ public final class Corpus {
     private static final String SEVERAL = "cases.json";
     private static final String LICENCE = "LICENSE";
     private static final int LONGEST_WORD = 40;
-    private static final int MOST_WORDS = 2_000;
+    private static final int MAX_WORDS = 2_000;
 
     private final List<byte[]> entries;
     private final List<String> words;
@@ -33,7 +33,7 @@ public final class Corpus {
         for (byte[] entry : entries) {
             for (String word : new String(entry, StandardCharsets.UTF_8).split("[^A-Za-z0-9_.-]+", -1)) {
                 boolean usual = !word.isEmpty() && word.length() <= LONGEST_WORD && !word.contains(Hostile.SECRET);
-                if (usual && found.size() < MOST_WORDS) {
+                if (usual && found.size() < MAX_WORDS) {
                     found.add(word);
                 }
             }

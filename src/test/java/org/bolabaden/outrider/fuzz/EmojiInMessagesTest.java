@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +15,7 @@ class EmojiInMessagesTest {
     @ValueSource(strings = {"", "x"})
     void aLongMessageEndsInAWholeCharacter(String shift) {
         String text = shift + Character.toString(0x1F539).repeat(2_000);
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         mistakes.add(SourcePosition.startOf(Path.of("services.yaml")), text);
 
         assertThat(mistakes.sorted().getFirst().toString()).endsWith("…").matches(VisibleLine::is);

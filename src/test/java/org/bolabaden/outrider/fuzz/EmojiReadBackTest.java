@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
@@ -60,7 +60,7 @@ class EmojiReadBackTest {
                     SourceFile.of(Path.of("a.yaml"), form.replace("TEXT", text).getBytes(Charset.forName(charset)));
 
             Yaml.Mapping root = (Yaml.Mapping)
-                    new YamlReader(new Mistakes(), key -> true).read(file).orElseThrow();
+                    new YamlReader(new ErrorCollector(), key -> true).read(file).orElseThrow();
 
             assertIsTheText(((Yaml.Scalar) root.find("a").orElseThrow().value()).text());
         }

@@ -17,11 +17,11 @@ final class FailureDetector implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(10);
 
     /** Of what an input has allocated in all; the largest honest one takes a fourth. */
-    static final long MOST_BYTES = 1L << 30;
+    static final long MAX_BYTES = 1L << 30;
 
     private static final int LONGEST_MESSAGE = 2_500;
-    private static final int LEAST_TOLD = 6;
-    private static final int MOST_MESSAGES = 600;
+    private static final int MIN_TOLD = 6;
+    private static final int MAX_MESSAGES = 600;
 
     private final Bench bench;
     private final ProxyFileLines lines = new ProxyFileLines();
@@ -53,7 +53,7 @@ final class FailureDetector implements AutoCloseable {
             told.add(String.valueOf(thrown.getMessage()));
         }
         ended.reading().ifPresent(reading -> told.addAll(reading.told()));
-        if (ended.bytes() > MOST_BYTES) {
+        if (ended.bytes() > MAX_BYTES) {
             return new Judgement.Broken(Kind.MEMORY, (ended.bytes() >> 20) + " MiB allocated");
         }
         return message(told, new String(input, StandardCharsets.UTF_8))
@@ -65,7 +65,7 @@ final class FailureDetector implements AutoCloseable {
     }
 
     private static Optional<Judgement.Broken> message(List<String> told, String input) {
-        if (told.size() > MOST_MESSAGES) {
+        if (told.size() > MAX_MESSAGES) {
             return Optional.of(new Judgement.Broken(Kind.MESSAGE, told.size() + " messages"));
         }
         for (String line : told) {
@@ -86,7 +86,7 @@ final class FailureDetector implements AutoCloseable {
 
     /** The beginning of the secret, where a message was cut, is as bad; unless the input has that beginning by itself. */
     private static boolean isCutInSecret(String line, String input) {
-        for (int length = LEAST_TOLD; length < Hostile.SECRET.length(); length++) {
+        for (int length = MIN_TOLD; length < Hostile.SECRET.length(); length++) {
             String beginning = Hostile.SECRET.substring(0, length);
             int at = line.indexOf(beginning + "…");
             int end = at + length + 1;

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** What came of the inputs of one target. */
 final class FuzzResult {
-    private static final int MOST_FINDINGS = 20;
+    private static final int MAX_FINDINGS = 20;
 
     private final String target;
     private final List<Finding> findings = new ArrayList<>();
@@ -49,7 +49,7 @@ final class FuzzResult {
             }
             case Judgement.Broken what -> {
                 broken++;
-                if (findings.size() < MOST_FINDINGS) {
+                if (findings.size() < MAX_FINDINGS) {
                     findings.add(new Finding(target, seed, number, input.clone(), what));
                 }
             }

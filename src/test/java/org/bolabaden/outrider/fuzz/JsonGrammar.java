@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 public final class JsonGrammar implements Grammar {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final int MOST_ITEMS = 3_000;
+    private static final int MAX_ITEMS = 3_000;
 
     @Override
     public byte[] write(RandomGenerator random, Corpus corpus) {
@@ -73,7 +73,7 @@ public final class JsonGrammar implements Grammar {
         switch (random.nextInt(8)) {
             case 0 -> items.remove(at);
             case 1 -> {
-                int times = random.nextInt(16) == 0 ? MOST_ITEMS : 1;
+                int times = random.nextInt(16) == 0 ? MAX_ITEMS : 1;
                 JsonNode item = items.get(at);
                 for (int i = 0; i < times; i++) {
                     items.add(item.deepCopy());

@@ -10,8 +10,8 @@ final class Mutator {
     /** What an input grows to at the most. */
     static final int LARGEST = 256 << 10;
 
-    private static final int MOST_CHANGES = 6;
-    private static final int MOST_REPEATS = 200;
+    private static final int MAX_CHANGES = 6;
+    private static final int MAX_REPEATS = 200;
 
     private static final List<byte[]> NO_UTF8 = List.of(
             bytes(0xff),
@@ -36,7 +36,7 @@ final class Mutator {
     /** The same with one to six changes; the secret is planted in half of them, where it is to be. */
     byte[] mutate(byte[] input) {
         byte[] changed = input;
-        for (int i = 1 + random.nextInt(MOST_CHANGES); i > 0; i--) {
+        for (int i = 1 + random.nextInt(MAX_CHANGES); i > 0; i--) {
             changed = change(changed);
         }
         return secret && random.nextBoolean() ? inserted(changed, text(Hostile.SECRET)) : changed;
@@ -110,7 +110,7 @@ final class Mutator {
         int from = random.nextInt(input.length + 1);
         int to = Math.min(input.length, from + random.nextInt(64));
         byte[] part = Arrays.copyOfRange(input, from, to);
-        int times = 1 + random.nextInt(rarely() ? MOST_REPEATS : 4);
+        int times = 1 + random.nextInt(rarely() ? MAX_REPEATS : 4);
         byte[] more = new byte[part.length * times];
         for (int i = 0; i < times; i++) {
             System.arraycopy(part, 0, more, i * part.length, part.length);

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.endtoend.rig.NodeTraefik;
 /** Runs rounds. Of each symptom it shrinks and reports one finding. */
 final class Oracle {
     private static final Path TRIALS = Path.of(System.getProperty("outrider.build.directory", "target"), "oracle");
-    private static final int MOST_SHRUNK = Integer.getInteger("outrider.oracle.shrink", 3);
+    private static final int MAX_SHRUNK = Integer.getInteger("outrider.oracle.shrink", 3);
 
     /** A native fleet waits for much of its time; three JVMs keep two cores busy. */
     private static final int FLEETS_AT_ONCE = Artefact.isNative() ? 2 : 1;
@@ -107,7 +107,7 @@ final class Oracle {
         Finding finding = Collections.min(
                 same,
                 Comparator.comparing(one -> one.setUp().containers().toString().length()));
-        if (shrunk.getAndIncrement() < MOST_SHRUNK) {
+        if (shrunk.getAndIncrement() < MAX_SHRUNK) {
             finding = new Shrinker(compared).shrink(finding);
         }
         SetUp setUp = finding.setUp().asking(List.of(finding.probe()));

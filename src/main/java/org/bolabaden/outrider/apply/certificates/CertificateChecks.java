@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 final class CertificateChecks {
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
     // Shorter RSA keys are refused at OpenSSL's security level 2, the default of Debian's HAProxy.
-    private static final int LEAST_RSA_BITS = 2048;
+    private static final int MIN_RSA_BITS = 2048;
 
     private CertificateChecks() {}
 
@@ -42,9 +42,9 @@ final class CertificateChecks {
     }
 
     private static void requireStrong(X509Certificate one) throws UnusableCertificateException {
-        if (one.getPublicKey() instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < LEAST_RSA_BITS) {
+        if (one.getPublicKey() instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < MIN_RSA_BITS) {
             throw new UnusableCertificateException("an RSA key of the chain has "
-                    + rsa.getModulus().bitLength() + " bits; issue it with " + LEAST_RSA_BITS + " or more");
+                    + rsa.getModulus().bitLength() + " bits; issue it with " + MIN_RSA_BITS + " or more");
         }
         if (!isRoot(one) && one.getSigAlgName().matches("(MD[25]|SHA1)with.*")) {
             throw new UnusableCertificateException(

@@ -95,7 +95,7 @@ final class HeldCertificates {
     synchronized boolean wants(CertificateFacts offered, Instant now) {
         KeyedCertificate present = held.get(offered.names());
         return present == null
-                ? held.size() < CertificateReport.MOST_HELD
+                ? held.size() < CertificateReport.MAX_HELD
                 : NewestValid.at(now).compare(offered, present.facts()) > 0;
     }
 

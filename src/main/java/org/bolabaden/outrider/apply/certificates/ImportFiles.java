@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.files.FileErrors;
  */
 record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) {
     private static final int DEEPEST = 4;
-    private static final int MOST_ENTRIES = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     // Hidden files, logs, and the copies that editors and careful users leave are not read.
     private static final Pattern SET_ASIDE =
@@ -40,8 +40,8 @@ record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) 
             Path next = open.remove();
             List<Path> children = all.list(next);
             entries += children.size();
-            if (entries > MOST_ENTRIES) {
-                all.unreadable.put(directory, "it holds more than " + MOST_ENTRIES + " files");
+            if (entries > MAX_ENTRIES) {
+                all.unreadable.put(directory, "it holds more than " + MAX_ENTRIES + " files");
                 break;
             }
             boolean deeper = next.getNameCount() - directory.getNameCount() < DEEPEST;

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.dns;
 
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The state of this node's record in one record set, and the changes to make next.
@@ -16,7 +16,7 @@ public record SetPlan(RecordKey key, Standing standing, String reason, List<Chan
     }
 
     /** The state of a node's record in a record set. */
-    public enum Standing implements Worded {
+    public enum Standing implements LowerCaseEnum {
         /** The record exists and is correct. */
         PUBLISHED,
         /** The record is withdrawn, as it should be. */

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
-import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
@@ -27,14 +27,14 @@ import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.BackendDifferences;
 import org.bolabaden.outrider.apply.haproxy.sync.Comparison;
 import org.bolabaden.outrider.apply.haproxy.sync.EarlierChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.Steering;
+import org.bolabaden.outrider.apply.haproxy.traffic.ConfiguredBalancing;
 import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
-import org.bolabaden.outrider.apply.haproxy.traffic.WrittenBalancing;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -102,7 +102,7 @@ public final class HaproxyStage implements Stage, CauseSource {
         if (settings.haproxy().observed()) {
             applier.onlyObserve();
         }
-        unrendered = Steering.unrendered(settings.templates());
+        unrendered = ManagedServices.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
         sessions = new SessionCount(runtime, master, applier);
         requests = new HaproxyRequests(runtime, applier);
@@ -111,7 +111,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     /**
      * Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work.
      *
-     * @param upgraded what {@code EarlierRelease.ranHere} returned
+     * @param upgraded what {@code UpgradeDetector.ranHere} returned
      */
     public static Optional<HaproxyStage> of(
             NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
@@ -152,8 +152,8 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** Returns the health checks in the user's files, as far as these have been read. */
-    public WrittenChecks writtenChecks() {
-        return applier.comparison().map(Comparison::checks).orElse(WrittenChecks.NONE);
+    public HaproxyCheckTimings writtenChecks() {
+        return applier.comparison().map(Comparison::checks).orElse(HaproxyCheckTimings.NONE);
     }
 
     /** Returns true if HAProxy was asked and does not answer. */
@@ -207,7 +207,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     /** Returns how HAProxy's configuration spreads the service's requests. */
     public Balancing balancing(Service service) {
         return applier.comparison()
-                .map(last -> WrittenBalancing.of(service, last))
+                .map(last -> ConfiguredBalancing.of(service, last))
                 .orElse(Balancing.BY_REGISTRY);
     }
 
@@ -228,13 +228,13 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** Returns which services are steered in a hand-written haproxy.cfg. */
-    public Steering steering() {
+    public ManagedServices steering() {
         if (applier.socketFault().isPresent()) {
-            return Steering.NONE;
+            return ManagedServices.NONE;
         }
         return applier.comparison()
-                .map(compared -> Steering.of(compared, unrendered))
-                .orElse(Steering.NONE);
+                .map(compared -> ManagedServices.of(compared, unrendered))
+                .orElse(ManagedServices.NONE);
     }
 
     /** Returns what differs between services.yaml and a hand-written haproxy.cfg. */

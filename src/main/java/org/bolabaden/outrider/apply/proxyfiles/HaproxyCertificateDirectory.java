@@ -61,16 +61,17 @@ public final class HaproxyCertificateDirectory {
         }
     }
 
-    private static synchronized KeyReaders make(Path directory) throws IOException {
-        KeyReaders readers = KeyReaders.of(Objects.requireNonNull(directory.getParent()));
+    private static synchronized KeyPermissions make(Path directory) throws IOException {
+        KeyPermissions readers = KeyPermissions.of(Objects.requireNonNull(directory.getParent()));
         readers.makeDirectory(directory);
         Path placeholder = directory.resolve(PLACEHOLDER);
-        readers.write(placeholder, Files.exists(placeholder) ? Files.readString(placeholder) : Placeholder.make());
+        readers.write(
+                placeholder, Files.exists(placeholder) ? Files.readString(placeholder) : PlaceholderCertificate.make());
         return readers;
     }
 
     static void write(Path directory, List<ProxyCertificate> certificates) throws IOException {
-        KeyReaders readers = make(directory);
+        KeyPermissions readers = make(directory);
         Set<Path> wanted = new HashSet<>();
         for (ProxyCertificate certificate : certificates) {
             Path file = directory.resolve(certificate.fileName());

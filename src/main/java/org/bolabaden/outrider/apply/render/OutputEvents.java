@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class OutputEvents {
     // How many events are remembered for a rendered file, to avoid repeating them. They are then all forgotten, since a
     // template may fail with a new reason each time.
-    private static final int MOST_REMEMBERED = 32;
+    private static final int MAX_REMEMBERED = 32;
 
     private final EventSink events;
     private final RenderMetrics metrics;
@@ -112,7 +112,7 @@ final class OutputEvents {
     /** Emits the event, unless it was already emitted since the output was last live. */
     void once(Path output, Event event) {
         Set<Event> before = emitted.computeIfAbsent(output, none -> new HashSet<>());
-        if (before.size() >= MOST_REMEMBERED) {
+        if (before.size() >= MAX_REMEMBERED) {
             before.clear();
         }
         if (before.add(event)) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The status of an output.
@@ -20,7 +20,7 @@ public record OutputStatus(Template template, State state, Optional<String> reas
     }
 
     /** The state of an output, as the operator sees it. */
-    public enum State implements Worded {
+    public enum State implements LowerCaseEnum {
         /** The file is as rendered, and its proxy has it, or will have it when it starts. */
         LIVE,
         /**

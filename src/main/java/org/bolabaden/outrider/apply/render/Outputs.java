@@ -62,7 +62,7 @@ public final class Outputs implements AutoCloseable {
     private final ProxyReload reloading;
     private final LastRenderings renderings;
     private final ExposedOutputs exposed;
-    private final SteeringByReload steering;
+    private final UpdatesByReload steering;
 
     /** How an update treats rendered files that a user has edited. */
     public enum Mode {
@@ -125,7 +125,7 @@ public final class Outputs implements AutoCloseable {
             Duration limit) {
         this.renderer = renderer;
         this.renderings = new LastRenderings(renderer);
-        this.steering = new SteeringByReload(clock);
+        this.steering = new UpdatesByReload(clock);
         this.store = store;
         this.clock = clock;
         this.reports = new OutputEvents(events, metrics);

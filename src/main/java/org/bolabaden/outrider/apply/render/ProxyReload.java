@@ -32,7 +32,7 @@ record ProxyReload(
         OutputEvents reports,
         OutputBackoff retries,
         InstantSource clock) {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     ProxyReload {
         reloads = Map.copyOf(reloads);
@@ -195,8 +195,8 @@ record ProxyReload(
      */
     private void notRun(WrittenOutput output, List<String> missing) {
         Path path = output.rendered().output();
-        int more = missing.size() - MOST_NAMED;
-        String names = String.join(", ", missing.stream().limit(MOST_NAMED).toList())
+        int more = missing.size() - MAX_NAMED;
+        String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
         String whole = path + ": is written, but HAProxy does not run this file: it has no " + names
                 + "; start it with -f " + path;

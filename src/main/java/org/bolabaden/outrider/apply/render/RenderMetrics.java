@@ -3,14 +3,14 @@ package org.bolabaden.outrider.apply.render;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** Counts the results of rendering each template, for Prometheus: {@code outrider_render_total{template,result}}. */
 public final class RenderMetrics {
     private final MeterRegistry registry;
 
     /** The result of one attempt to update a rendered file, as the metrics count it. */
-    enum Result implements Worded {
+    enum Result implements LowerCaseEnum {
         /** The output was written. */
         SUCCESS,
         /** The template failed, or a check, the disk or the reload refused the output. */

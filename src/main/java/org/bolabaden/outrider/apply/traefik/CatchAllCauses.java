@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * so it also holds for the user's own template, and for a catch-all that stands in the template itself.
  */
 final class CatchAllCauses {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
     private static final int LONGEST_NAME = 200;
 
     private final Template template;
@@ -69,7 +69,7 @@ final class CatchAllCauses {
                 .map(file -> FileAdapter.read(file.getKey().toString(), file.getValue()))
                 .reduce(FileAdapter.read(template.output().toString(), text), TraefikConfig::with);
         ForeignConfiguration inFiles = ForeignConfiguration.of(files, Optional.empty(), settings, false);
-        TakenSites sites = new TakenSites(inFiles.routers(), services);
+        ShadowedSites sites = new ShadowedSites(inFiles.routers(), services);
         // A built-in template leaves a router out only on purpose, and says why.
         List<String> unrouted = template.isBuiltinOrCopy() ? List.of() : sites.withoutRouter();
         return catchAlls(around.all() ? around : inFiles)
@@ -99,10 +99,10 @@ final class CatchAllCauses {
 
     private static Cause cause(ForeignRouter router, List<String> taken, String next) {
         boolean certain = router.overlap() == Overlap.ALL;
-        int more = taken.size() - MOST_NAMED;
+        int more = taken.size() - MAX_NAMED;
         String title = PrintableText.line(router.shown(), LONGEST_NAME) + (certain ? " takes" : " may take")
                 + " the requests for "
-                + String.join(", ", taken.stream().limit(MOST_NAMED).toList())
+                + String.join(", ", taken.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
         String why = router.isRankedByLength()
                 ? "it is a catch-all with no priority or 0, so Traefik ranks it by the length of its rule"

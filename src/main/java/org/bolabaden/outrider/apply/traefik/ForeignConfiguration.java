@@ -37,10 +37,10 @@ public record ForeignConfiguration(
         List<ForeignRouter> routers,
         Map<String, Middleware> middlewares,
         boolean all,
-        Entrances entrances,
+        EntryPointDefaults entrances,
         Set<String> takenNames) {
     static final ForeignConfiguration UNKNOWN = new ForeignConfiguration(
-            Optional.empty(), Optional.empty(), List.of(), Map.of(), false, Entrances.UNKNOWN, Set.of());
+            Optional.empty(), Optional.empty(), List.of(), Map.of(), false, EntryPointDefaults.UNKNOWN, Set.of());
 
     public ForeignConfiguration {
         routers = List.copyOf(routers);
@@ -63,7 +63,7 @@ public record ForeignConfiguration(
                 ForeignRouters.of(config, settings),
                 config.http().middlewares(),
                 all,
-                Entrances.of(config, settings),
+                EntryPointDefaults.of(config, settings),
                 // The API also shows the middlewares that Outrider itself has defined under these names.
                 all ? Set.of() : takenNames(config));
     }

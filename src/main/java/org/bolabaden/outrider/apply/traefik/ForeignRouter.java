@@ -3,8 +3,8 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 
 /**
  * A router of the user's, as the planner sees it and remembers it.
@@ -84,12 +84,12 @@ public record ForeignRouter(
     }
 
     boolean takesEveryHost() {
-        return rule.reachOfAnyHost() != Reach.NOTHING;
+        return rule.reachOfAnyHost() != RuleCoverage.NOTHING;
     }
 
     /** Returns true if the router takes all requests for all hosts. */
     boolean isCatchAll() {
-        return rule.reachOfAnyHost() == Reach.ALL;
+        return rule.reachOfAnyHost() == RuleCoverage.ALL;
     }
 
     /**

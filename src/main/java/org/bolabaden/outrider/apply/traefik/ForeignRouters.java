@@ -18,8 +18,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
-import org.bolabaden.outrider.fleet.traefik.model.Passage.Step;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain.Step;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -96,7 +96,7 @@ public final class ForeignRouters {
     }
 
     /** Merges the first {@code depth} routers of a chain of parent and child routers into one router. */
-    private ForeignRouter upTo(int depth, Passage passage) {
+    private ForeignRouter upTo(int depth, RequestChain passage) {
         List<Router> routers = passage.routers().subList(0, depth);
         List<String> names = routers.stream().map(Router::name).toList();
         Router root = routers.getFirst();
@@ -180,7 +180,7 @@ public final class ForeignRouters {
      * Joins the rules of a chain of parent and child routers with {@code &&}. It stops after a router that rewrites
      * paths, since later rules say nothing about the path that the client sent.
      */
-    private static String rule(List<Router> routers, Passage passage) {
+    private static String rule(List<Router> routers, RequestChain passage) {
         List<String> rules = new ArrayList<>();
         for (Router router : routers) {
             rules.add(router.ruleText());

@@ -23,8 +23,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -162,7 +162,7 @@ final class RouterPlanner {
      */
     private Stream<ForeignRouter> at(String host) {
         return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
-                .filter(router -> router.rule().reach(host) != Reach.NOTHING)
+                .filter(router -> router.rule().reach(host) != RuleCoverage.NOTHING)
                 .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
     }
 
@@ -176,9 +176,9 @@ final class RouterPlanner {
 
     private OfService of(Service service) {
         Set<String> hosts = hosts(service);
-        Map<ForeignRouter, Reach> taking = new LinkedHashMap<>();
+        Map<ForeignRouter, RuleCoverage> taking = new LinkedHashMap<>();
         for (String host : hosts) {
-            at(host).forEach(router -> taking.merge(router, router.rule().reach(host), Reach::or));
+            at(host).forEach(router -> taking.merge(router, router.rule().reach(host), RuleCoverage::or));
         }
         List<String> middlewares = Stream.concat(
                         settings.middlewares().stream(),
@@ -200,7 +200,7 @@ final class RouterPlanner {
             return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !login);
         }
         boolean open = taking.entrySet().stream()
-                .anyMatch(entry -> entry.getValue() == Reach.ALL
+                .anyMatch(entry -> entry.getValue() == RuleCoverage.ALL
                         && entry.getKey().present()
                         && !isGuard(entry.getKey())
                         && !existing.redirects(entry.getKey().middlewares()));
@@ -210,7 +210,7 @@ final class RouterPlanner {
                 .findFirst()
                 .or(() -> siblings(hosts)
                         .flatMap(host -> at(host).filter(router ->
-                                isGuard(router) && router.rule().reach(host) == Reach.ALL))
+                                isGuard(router) && router.rule().reach(host) == RuleCoverage.ALL))
                         .findFirst());
         if (guard.isPresent()) {
             return held(service, guard.get(), false);
@@ -224,10 +224,10 @@ final class RouterPlanner {
      * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
      * ({@code open}).
      */
-    private boolean guardsAll(ForeignRouter router, Reach reach, boolean open) {
+    private boolean guardsAll(ForeignRouter router, RuleCoverage reach, boolean open) {
         boolean guard = isGuard(router);
-        return (guard && reach == Reach.ALL)
-                || (reach == Reach.SOME && !open && !existing.redirects(router.middlewares()))
+        return (guard && reach == RuleCoverage.ALL)
+                || (reach == RuleCoverage.SOME && !open && !existing.redirects(router.middlewares()))
                 || (guard && !isExcludable(router));
     }
 
@@ -236,7 +236,7 @@ final class RouterPlanner {
     }
 
     private OfService beside(
-            Service service, Set<String> hosts, Map<ForeignRouter, Reach> taking, List<String> middlewares) {
+            Service service, Set<String> hosts, Map<ForeignRouter, RuleCoverage> taking, List<String> middlewares) {
         List<ForeignRouter> guarding =
                 taking.keySet().stream().filter(this::isGuard).toList();
         guarding.forEach(this::remember);

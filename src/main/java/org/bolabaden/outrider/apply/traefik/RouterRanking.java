@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 
 /**
  * Decides the priority of a service's routers among the user's.
@@ -105,7 +105,7 @@ record RouterRanking(
     }
 
     private boolean takesAll(ForeignRouter router) {
-        return hosts.stream().anyMatch(host -> router.rule().reach(host) == Reach.ALL);
+        return hosts.stream().anyMatch(host -> router.rule().reach(host) == RuleCoverage.ALL);
     }
 
     private void note(boolean held, String text) {

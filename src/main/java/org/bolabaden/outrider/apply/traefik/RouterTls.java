@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  */
 record RouterTls(ForeignConfiguration around, RuleForms forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
-        Entrances entrances = around.entrances();
+        EntryPointDefaults entrances = around.entrances();
         Optional<String> own = service.site().entrance().options();
         if (own.isEmpty() && !entrances.unknownKeys().isEmpty()) {
             hold(

@@ -198,11 +198,11 @@ public final class RunningTraefik implements TraefikBeside {
      * Returns the entry points' settings. While the API is silent, the HTTPS entry point keeps its remembered TLS
      * options, unless there is no way to the API that could ever correct them.
      */
-    private Entrances entrances(PlannerInput input) {
+    private EntryPointDefaults entrances(PlannerInput input) {
         NodeSettings configured = input.settings();
         boolean asked = configured.discovery().isPresent()
                 || TraefikApi.address(configured.traefik()).isPresent();
-        Entrances seen = input.around().entrances();
+        EntryPointDefaults seen = input.around().entrances();
         return asked && !input.around().all() ? seen.remembering(memory) : seen;
     }
 

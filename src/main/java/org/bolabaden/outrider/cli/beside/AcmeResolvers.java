@@ -15,7 +15,7 @@ final class AcmeResolvers {
      * order certificates for the host names of other nodes.
      */
     static Optional<String> check(
-            KeyTree settings, Map<String, EntryPoint> entryPoints, Optional<EntryPoint> secure, Lacks lacks) {
+            KeyTree settings, Map<String, EntryPoint> entryPoints, Optional<EntryPoint> secure, RequiredChanges lacks) {
         KeyTree resolvers = settings.at("certificatesResolvers");
         List<String> names = resolvers.keys().stream()
                 .filter(name -> resolvers.at(name, "acme").exists())
@@ -35,7 +35,8 @@ final class AcmeResolvers {
                 && !resolvers.at(name, "acme", "tlsChallenge").exists());
     }
 
-    private static void checkChallenge(String name, KeyTree acme, Map<String, EntryPoint> entryPoints, Lacks lacks) {
+    private static void checkChallenge(
+            String name, KeyTree acme, Map<String, EntryPoint> entryPoints, RequiredChanges lacks) {
         if (acme.at("tlsChallenge").exists()) {
             lacks.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the CA asks"
                     + " another node: give it a dnsChallenge or an httpChallenge in place of its tlsChallenge");
@@ -43,7 +44,7 @@ final class AcmeResolvers {
         Optional.ofNullable(
                         entryPoints.get(acme.at("httpChallenge", "entryPoint").text()))
                 .filter(one -> !one.definition().at("allowACMEByPass").exists())
-                .map(one -> LackedSetting.on("entryPoints", one.name(), "allowACMEByPass"))
+                .map(one -> RequiredSetting.on("entryPoints", one.name(), "allowACMEByPass"))
                 .filter(setting -> !lacks.settings.contains(setting))
                 .ifPresent(lacks.settings::add);
     }

@@ -19,9 +19,9 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
      * Adds to {@code lacks} the changes that the entry point needs to learn a visitor's address by either hop. The
      * addresses that it already trusts are kept.
      */
-    void check(EntryPoint entryPoint, Lacks lacks) {
+    void check(EntryPoint entryPoint, RequiredChanges lacks) {
         String name = entryPoint.name();
-        Optional<LackedSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
+        Optional<RequiredSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
         proxy.ifPresent(lacks.settings::add);
         // A Traefik that takes the PROXY hop works without this, so "outrider lint" is left to tell of it there.
         if (proxy.isPresent() && !entryPoint.forwardedHeaders().insecure()) {
@@ -39,7 +39,7 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
     }
 
     /** Returns the list of trusted addresses with the nodes added; empty if it has them all. */
-    private Optional<LackedSetting> trusting(String entryPoint, String key, EntryPoint.Trust trust) {
+    private Optional<RequiredSetting> trusting(String entryPoint, String key, EntryPoint.Trust trust) {
         List<String> missing =
                 nodes.stream().filter(node -> !isIn(node, trust.trustedIps())).toList();
         if (missing.isEmpty()) {
@@ -48,7 +48,7 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         List<String> all = Stream.concat(
                         trust.trustedIps().stream(), subnet.map(Stream::of).orElseGet(missing::stream))
                 .toList();
-        return Optional.of(LackedSetting.list(all, "entryPoints", entryPoint, key, "trustedIPs"));
+        return Optional.of(RequiredSetting.list(all, "entryPoints", entryPoint, key, "trustedIPs"));
     }
 
     /**

@@ -23,7 +23,7 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
      *
      * @param spare the directory on the host to use if Traefik has none there
      */
-    static RouteDirectory find(TraefikContainer traefik, KeyTree settings, Path spare, Lacks lacks)
+    static RouteDirectory find(TraefikContainer traefik, KeyTree settings, Path spare, RequiredChanges lacks)
             throws UnknownTraefikException {
         KeyTree provider = settings.at("providers", "file");
         String directory = provider.at("directory").text();
@@ -31,12 +31,13 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
                 ? ofFile(traefik, provider.at("filename").text(), spare, lacks)
                 : ofDirectory(traefik, traefik.resolve(directory), spare, lacks);
         if (provider.at("watch").text().matches("(?i)0|f|false")) {
-            lacks.settings.add(LackedSetting.on("providers", "file", "watch"));
+            lacks.settings.add(RequiredSetting.on("providers", "file", "watch"));
         }
         return found;
     }
 
-    private static RouteDirectory ofDirectory(TraefikContainer traefik, Path directory, Path spare, Lacks lacks)
+    private static RouteDirectory ofDirectory(
+            TraefikContainer traefik, Path directory, Path spare, RequiredChanges lacks)
             throws UnknownTraefikException {
         Map<Path, Path> mounted = new TreeMap<>();
         traefik.mounts().stream()
@@ -59,9 +60,9 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
      * directory, so the file is mounted or copied into the new one. The file's own directory is not used: it may have
      * files that are not for Traefik.
      */
-    private static RouteDirectory ofFile(TraefikContainer traefik, String filename, Path spare, Lacks lacks)
+    private static RouteDirectory ofFile(TraefikContainer traefik, String filename, Path spare, RequiredChanges lacks)
             throws UnknownTraefikException {
-        lacks.settings.add(LackedSetting.text(NEW.toString(), "providers", "file", "directory"));
+        lacks.settings.add(RequiredSetting.text(NEW.toString(), "providers", "file", "directory"));
         lacks.mounts.add(spare + ":" + NEW);
         if (filename.isEmpty()) {
             return new RouteDirectory(spare, Map.of());

@@ -15,13 +15,13 @@ public final class TraefikNeeds {
     // challenges meant for other nodes themselves.
     private static final TraefikVersion SHARES_CHALLENGES = new TraefikVersion(3, 6, 10);
 
-    private final Lacks lacks = new Lacks();
+    private final RequiredChanges lacks = new RequiredChanges();
     private final TraefikContainer traefik;
     private final StaticConfiguration settings;
     private final Optional<TraefikVersion> version;
     private final String address;
     private final RouteDirectory directory;
-    private final VisitorPorts ports;
+    private final PublicEntryPoints ports;
     private final Optional<String> resolver;
 
     /**
@@ -47,11 +47,11 @@ public final class TraefikNeeds {
         }
         fleet.checkSubnet(traefik);
         if (!settings.tree().at("api").exists()) {
-            lacks.settings.add(LackedSetting.section("api"));
+            lacks.settings.add(RequiredSetting.section("api"));
         }
         directory = RouteDirectory.find(traefik, settings.tree(), spare, lacks);
         Map<String, EntryPoint> entryPoints = settings.entryPoints();
-        ports = VisitorPorts.find(traefik, entryPoints, address, lacks);
+        ports = PublicEntryPoints.find(traefik, entryPoints, address, lacks);
         ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, lacks));
         resolver = AcmeResolvers.check(settings.tree(), entryPoints, ports.secure(), lacks);
         warnOfRelease();
@@ -84,7 +84,7 @@ public final class TraefikNeeds {
 
     /** Returns the lines that tell the user what to change in Traefik. */
     public List<String> text() {
-        return new LacksText(traefik, settings, lacks).lines();
+        return new RequiredChangesText(traefik, settings, lacks).lines();
     }
 
     /** The lines for helm-free-deploy/lib/beside.sh, as KEY=VALUE. A key may repeat, and one without a value is left out. */
@@ -92,13 +92,16 @@ public final class TraefikNeeds {
         List<String> facts = new ArrayList<>(List.of(
                 "CONTAINER=" + traefik.name(),
                 "PROJECT=" + traefik.label("com.docker.compose.project"),
-                "COMPOSE_FILES=" + traefik.label(LacksText.COMPOSE_FILES),
+                "COMPOSE_FILES=" + traefik.label(RequiredChangesText.COMPOSE_FILES),
                 "NETWORK=" + (traefik.isInHostNetwork() ? "host" : "bridge"),
                 "DIRECTORY=" + directory.onHost(),
                 "EDGE=" + ports.edge(address).orElse(""),
                 "HTTPS_ENTRYPOINT=" + named(ports.secure(), ports.port(), "websecure"),
                 "HTTP_ENTRYPOINT="
-                        + named(ports.plain(), ports.secure().isPresent() ? VisitorPorts.HTTP : ports.port(), "web"),
+                        + named(
+                                ports.plain(),
+                                ports.secure().isPresent() ? PublicEntryPoints.HTTP : ports.port(),
+                                "web"),
                 "CERT_RESOLVER=" + resolver.orElse("")));
         directory.mounted().forEach((below, source) -> facts.add("MOUNT=" + source + ":" + below));
         return facts.stream()

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.Preview;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /** Prints the files that would be written, or their differences from the files on disk. */
 record PreviewPrinter(Terminal terminal, boolean diff) {
@@ -25,7 +25,7 @@ record PreviewPrinter(Terminal terminal, boolean diff) {
         if (diff) {
             preview.diff()
                     .lines()
-                    .forEach(line -> terminal.print(coloured(ShownRule.of(line)) + System.lineSeparator()));
+                    .forEach(line -> terminal.print(coloured(RuleRedactor.of(line)) + System.lineSeparator()));
         } else {
             preview.text().ifPresent(text -> {
                 terminal.remark(terminal.faint(
@@ -37,7 +37,7 @@ record PreviewPrinter(Terminal terminal, boolean diff) {
     }
 
     private static String shown(String file) {
-        return Stream.of(file.split("\n", -1)).map(ShownRule::of).collect(Collectors.joining("\n"));
+        return Stream.of(file.split("\n", -1)).map(RuleRedactor::of).collect(Collectors.joining("\n"));
     }
 
     private String coloured(String line) {

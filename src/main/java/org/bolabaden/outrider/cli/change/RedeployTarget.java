@@ -22,7 +22,7 @@ import org.bolabaden.outrider.report.api.json.ServiceJson;
  * @param leftOut the backends that an earlier redeployment has left drained
  */
 record RedeployTarget(String name, List<ServiceJson.Service> services, List<String> routers, List<String> leftOut) {
-    private static final int MOST_SHOWN = 10;
+    private static final int MAX_SHOWN = 10;
 
     /** An application or service that the user's name may refer to, with all of its names. */
     private record Candidate(List<String> names, List<ServiceJson.Service> services, List<String> routers) {
@@ -131,8 +131,8 @@ record RedeployTarget(String name, List<ServiceJson.Service> services, List<Stri
                 .toList();
         return names.isEmpty()
                 ? "nothing"
-                : names.stream().limit(MOST_SHOWN).collect(Collectors.joining(", "))
-                        + (names.size() > MOST_SHOWN ? " and " + (names.size() - MOST_SHOWN) + " more" : "");
+                : names.stream().limit(MAX_SHOWN).collect(Collectors.joining(", "))
+                        + (names.size() > MAX_SHOWN ? " and " + (names.size() - MAX_SHOWN) + " more" : "");
     }
 
     private static String nodes(List<Candidate> candidates) {

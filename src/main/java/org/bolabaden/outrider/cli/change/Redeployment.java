@@ -77,7 +77,7 @@ final class Redeployment {
 
     /** Runs the redeployment and returns the exit code. */
     int run(List<String> command, String typed) throws Exception {
-        try (TidyEnd end = new TidyEnd()) {
+        try (GracefulExit end = new GracefulExit()) {
             try {
                 drain();
                 return replace(command, typed);
@@ -172,8 +172,8 @@ final class Redeployment {
     }
 
     private int replace(List<String> command, String typed) throws Exception {
-        RedeployVisitors visitors = RedeployVisitors.fromNow(sidecar, target);
-        AnswerWait answer = new AnswerWait(sidecar, target, containers, new PageTrial(sidecar, target));
+        RedeployTraffic visitors = RedeployTraffic.fromNow(sidecar, target);
+        ReadinessWait answer = new ReadinessWait(sidecar, target, containers, new SmokeCheck(sidecar, target));
         Optional<String> goodImage =
                 containers.image().filter(_ -> target.leftOut().isEmpty());
         terminal.say("$ " + typed);
@@ -219,7 +219,7 @@ final class Redeployment {
     }
 
     /** The new container's first visitors count too. */
-    private boolean haveFailed(RedeployVisitors visitors) throws Exception {
+    private boolean haveFailed(RedeployTraffic visitors) throws Exception {
         if (visitors.before().isEmpty()) {
             terminal.say("no proxy of this node counts the requests for " + name + ", so failed ones would not show");
             return false;

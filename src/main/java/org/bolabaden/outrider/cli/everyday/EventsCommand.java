@@ -64,7 +64,7 @@ public final class EventsCommand extends JsonCommand {
                 terminal::remark);
         feed.recent(filter.isNarrow() ? ALL : USUAL);
         if (follow) {
-            ReaderWatch.start();
+            BrokenPipeWatch.start();
             feed.follow();
         }
         return FINE;

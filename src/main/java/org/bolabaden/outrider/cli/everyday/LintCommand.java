@@ -133,7 +133,7 @@ public final class LintCommand extends JsonCommand {
                     + (pulled
                             ? "no commit was fetched yet, 'outrider run' does that"
                             : settings.source() + " does not exist")));
-            warn(OpenToOthers.lines(where, files, settings, Registry.EMPTY));
+            warn(PermissionAudit.lines(where, files, settings, Registry.EMPTY));
             return List.of();
         }
         List<Template> templates = settings.templates().stream()
@@ -157,7 +157,7 @@ public final class LintCommand extends JsonCommand {
         warn(socketWarnings(settings, haproxy));
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));
-        warn(OpenToOthers.lines(where, files, settings, registry));
+        warn(PermissionAudit.lines(where, files, settings, registry));
         warn(OpenSentinels.lines(registry));
         warn(OpenTcpPorts.lines(settings, registry));
         warn(SecretAdvice.lines(settings, registry));

@@ -11,8 +11,8 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.advice.SecretPaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.secret.SecretDoubts;
 import org.bolabaden.outrider.support.secret.SecretFile;
+import org.bolabaden.outrider.support.secret.SecretWarnings;
 
 /** Finds the warnings of {@code outrider lint} about the files that hold secrets. */
 final class SecretAdvice {
@@ -33,7 +33,7 @@ final class SecretAdvice {
         try {
             SecretFile.requireKept(file);
             file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
-            List<String> doubts = new ArrayList<>(SecretDoubts.of(setting, file));
+            List<String> doubts = new ArrayList<>(SecretWarnings.of(setting, file));
             if (SecretFile.isExposed(file)) {
                 doubts.addFirst(file + " can be read by everybody on this machine; expected chmod o-r");
             }

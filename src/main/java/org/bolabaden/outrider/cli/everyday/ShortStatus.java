@@ -26,7 +26,7 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
     /** Prints the status to a pipe or a file. Lines are not wrapped, so that they can be searched. */
     void print(Terminal terminal) {
         StatusTable table = new StatusTable(status, services);
-        table.printHead(terminal, StatusTable.MOST_CAUSES);
+        table.printHead(terminal, StatusTable.MAX_CAUSES);
         printWell(terminal);
         table.printNotes(terminal);
     }
@@ -40,7 +40,7 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
         List<String> well = terminal.wrapped(this::printWell, size.columns());
         int room = size.lines() - 1 - well.size();
         List<String> head = List.of();
-        for (int causes = StatusTable.MOST_CAUSES; causes > 0 && (head.isEmpty() || head.size() > room); causes--) {
+        for (int causes = StatusTable.MAX_CAUSES; causes > 0 && (head.isEmpty() || head.size() > room); causes--) {
             head = terminal.wrapped(head(table, causes), size.columns());
         }
         List<String> lines = new ArrayList<>(head);

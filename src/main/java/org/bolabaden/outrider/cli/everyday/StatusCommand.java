@@ -66,7 +66,7 @@ public final class StatusCommand extends JsonCommand {
         }
         int exit = show(client);
         if (watch) {
-            ReaderWatch.start();
+            BrokenPipeWatch.start();
         }
         while (watch) {
             Thread.sleep(REFRESH_MS);

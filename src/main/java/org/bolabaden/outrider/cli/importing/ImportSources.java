@@ -12,7 +12,7 @@ import org.bolabaden.outrider.cli.importing.draft.Finding;
 import org.bolabaden.outrider.cli.importing.haproxy.HaproxyFile;
 import org.bolabaden.outrider.cli.importing.traefik.TraefikSource;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
@@ -45,7 +45,7 @@ public record ImportSources(
     public static ImportSources read(List<SourceFile> files) throws ConfigurationException {
         ImportSources read =
                 new ImportSources(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         for (SourceFile file : files) {
             String name = String.valueOf(file.path().getFileName());
             String text = SavedText.ofAscii(file.bytes());
@@ -101,7 +101,7 @@ public record ImportSources(
                 .stripIndent();
     }
 
-    private static Optional<KeyTree> tree(SourceFile file, String text, Mistakes mistakes) {
+    private static Optional<KeyTree> tree(SourceFile file, String text, ErrorCollector mistakes) {
         if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
@@ -130,8 +130,8 @@ public record ImportSources(
      * Parses YAML. Outrider's own reader reports mistakes with their place. It refuses multi-line values, which Traefik
      * accepts, so a second parser builds the tree.
      */
-    private static Optional<KeyTree> yaml(SourceFile file, Mistakes mistakes) {
-        Mistakes own = new Mistakes();
+    private static Optional<KeyTree> yaml(SourceFile file, ErrorCollector mistakes) {
+        ErrorCollector own = new ErrorCollector();
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {
                 return Optional.of(FileAdapter.yaml(SavedText.of(file.bytes()).text()));

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.fleet.docker.DockerApi;
 import org.bolabaden.outrider.fleet.docker.compose.ComposeProgram;
@@ -84,7 +84,7 @@ public final class ImportCommand extends BaseCommand {
     }
 
     private List<SourceFile> sources() throws IOException, ConfigurationException {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         List<SourceFile> sources = new ArrayList<>();
         for (Path file : files) {
             if (file.equals(INPUT)) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Prints the status as a table, with one line for each backend under its service. */
 public final class StatusTable {
-    public static final int MOST_CAUSES = 10;
+    public static final int MAX_CAUSES = 10;
     private static final String HEADING = "SERVICE, BACKEND";
 
     private final StatusJson.Status status;
@@ -110,7 +110,7 @@ public final class StatusTable {
                 .ifPresent(commit -> out.println(terminal.faint("commit " + commit + " of branch "
                         + registry.branch().orElse("") + ", fetched "
                         + registry.fetchedAt().map(Instant::toString).orElse("never"))));
-        status.haproxy().steered().ifPresent(steered -> out.println(steered(steered, Math.max(causes, MOST_CAUSES))));
+        status.haproxy().steered().ifPresent(steered -> out.println(steered(steered, Math.max(causes, MAX_CAUSES))));
         status.drains().forEach(drain -> out.println(terminal.strong(DrainText.sentence(drain))));
         status.outputs().stream()
                 .filter(output -> output.state().equals("live"))

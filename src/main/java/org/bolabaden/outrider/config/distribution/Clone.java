@@ -123,7 +123,7 @@ final class Clone {
                 runOnClone("git ls-tree", call, "ls-tree -r -l -z --full-tree", arguments.toArray(String[]::new));
         // The length is compared in bytes, because the output is cut in bytes: half as many characters may already fill
         // it.
-        if (listing.getBytes(StandardCharsets.UTF_8).length >= Git.MOST_OUTPUT / 2) {
+        if (listing.getBytes(StandardCharsets.UTF_8).length >= Git.MAX_OUTPUT / 2) {
             throw FetchException.refused(
                     "has too many files; keep services.yaml in a directory of its own and set path");
         }

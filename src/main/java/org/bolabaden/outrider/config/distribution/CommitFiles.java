@@ -21,9 +21,9 @@ record CommitFiles(List<Entry> entries) {
      * The most files that a registry fetched from git may have. In a larger repository, {@code path} in
      * distribution.yaml must name the registry's directory.
      */
-    static final int MOST_FILES = 10_000;
+    static final int MAX_FILES = 10_000;
 
-    static final long MOST_BYTES = 64L << 20;
+    static final long MAX_BYTES = 64L << 20;
 
     private static final int LONGEST_SHOWN = 200;
     private static final String UNKNOWN = "?";
@@ -57,14 +57,14 @@ record CommitFiles(List<Entry> entries) {
 
     /** Returns why the commit is refused, or empty if it is acceptable. */
     Optional<String> fault() {
-        if (entries.size() > MOST_FILES) {
-            return Optional.of("has more than " + MOST_FILES + " files" + REMEDY);
+        if (entries.size() > MAX_FILES) {
+            return Optional.of("has more than " + MAX_FILES + " files" + REMEDY);
         }
         if (entries.stream()
-                        .mapToLong(entry -> Math.min(entry.bytes(), MOST_BYTES + 1))
+                        .mapToLong(entry -> Math.min(entry.bytes(), MAX_BYTES + 1))
                         .sum()
-                > MOST_BYTES) {
-            return Optional.of("has more than " + (MOST_BYTES >> 20) + " MiB of files" + REMEDY);
+                > MAX_BYTES) {
+            return Optional.of("has more than " + (MAX_BYTES >> 20) + " MiB of files" + REMEDY);
         }
         return entries.stream()
                 .flatMap(entry -> fault(entry).stream())

@@ -42,7 +42,7 @@ public final class DistributionStage implements Stage {
     private final Runnable changed;
     private final EventSink events;
     private final InstantSource clock;
-    private final WorkRounds rounds = new WorkRounds();
+    private final CoalescedRuns rounds = new CoalescedRuns();
     private final Worker worker;
     private final AtomicLong updated = new AtomicLong();
     private final AtomicLong unchanged = new AtomicLong();

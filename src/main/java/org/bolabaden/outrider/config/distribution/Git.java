@@ -11,9 +11,9 @@ import org.bolabaden.outrider.support.process.Commands.Result;
 /** Runs git, one command at a time, each for a bounded time. */
 final class Git implements AutoCloseable {
     // The limit on git's output, enough to list the maximum number of files in a registry.
-    static final int MOST_OUTPUT = 4 << 20;
+    static final int MAX_OUTPUT = 4 << 20;
 
-    private final Commands commands = new Commands(new Commands.Manner(false, Duration.ofMillis(500), MOST_OUTPUT));
+    private final Commands commands = new Commands(new Commands.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
 
     /** The environment and time limit with which git is called. */
     record Call(GitEnvironment access, Duration limit, Map<String, String> besides) {

@@ -52,7 +52,7 @@ public record Service(
         Optional<DiscoveredRoute> route,
         Site site,
         Copies copies,
-        Optional<Turn> turn,
+        Optional<ActiveCopy> turn,
         boolean namesBalance,
         Optional<Boolean> standbys) {
 
@@ -255,7 +255,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(Copies word, Optional<Turn> chosen, List<Backend> inOrder) {
+    public Service with(Copies word, Optional<ActiveCopy> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,
@@ -290,7 +290,7 @@ public record Service(
 
     /** Returns true if a node that boots has to ask the others which copy has the data. */
     public boolean isAskedAfterBoot() {
-        return turn.filter(Turn::endsAtBoot).isPresent();
+        return turn.filter(ActiveCopy::endsAtBoot).isPresent();
     }
 
     /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */

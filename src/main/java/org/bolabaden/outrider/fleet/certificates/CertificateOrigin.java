@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.fleet.certificates;
 
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The node at which a certificate entered the fleet, and how it did. */
 public record CertificateOrigin(NodeName node, Method method) {
     /** How a certificate enters the fleet. */
-    public enum Method implements Worded {
+    public enum Method implements LowerCaseEnum {
         /** The node ordered the certificate from the ACME authority. */
         ORDERED,
         /** The node found the certificate in {@code certificates.import_dir}. */

@@ -14,7 +14,7 @@ public record CertificateReport(List<CertificateFacts> held, String orders) {
     public static final String NO_ORDERS = "{}";
 
     /** The most certificates that a node holds; those for further names are refused. Only a fault leads to so many. */
-    public static final int MOST_HELD = 1_000;
+    public static final int MAX_HELD = 1_000;
 
     public CertificateReport {
         held = List.copyOf(held);

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** Encodes a {@link CertificateReport} as part of the response of {@code /api/v1/local}. */
 public final class CertificateReportJson {
@@ -43,7 +43,7 @@ public final class CertificateReportJson {
         }
         List<CertificateFacts> held = json.path("held")
                 .valueStream()
-                .limit(CertificateReport.MOST_HELD)
+                .limit(CertificateReport.MAX_HELD)
                 .flatMap(one -> facts(one).stream())
                 .toList();
         String orders = Optional.of(json.path("orders"))
@@ -56,7 +56,7 @@ public final class CertificateReportJson {
 
     private static Optional<CertificateFacts> facts(JsonNode json) {
         try {
-            return Worded.of(
+            return LowerCaseEnum.of(
                             CertificateOrigin.Method.values(),
                             json.path("origin").asText())
                     .map(method -> new CertificateFacts(

@@ -24,12 +24,12 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.EdgeCheckPace;
 import org.bolabaden.outrider.fleet.discovery.services.RefusedClaims;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -111,7 +111,7 @@ public record DiscoveredState(
     /** Returns the events for the routes, owners and hops that have changed since an earlier state. */
     public Stream<Event> eventsSince(DiscoveredState before) {
         List<Event> events = new ArrayList<>(RouteEvents.between(before.shared.routes(), shared.routes()));
-        UnlikeGuards.events(before.shared.routes(), shared.routes()).forEach(events::add);
+        AccessControlMismatch.events(before.shared.routes(), shared.routes()).forEach(events::add);
         HopEvents.between(before.hops(), hops()).forEach(events::add);
         events.addAll(RouteEvents.moved(before.shared.refused(), shared.refused()));
         return events.stream();
@@ -127,8 +127,8 @@ public record DiscoveredState(
      *
      * @param home the routers of this node that are not shared
      */
-    public Optional<RequestTaker> taker(List<LocalOnlyRouter> home, String asked) {
-        return new RequestRouters(this, home, AskedRequest.of(asked)).taker();
+    public Optional<RequestDestination> taker(List<LocalOnlyRouter> home, String asked) {
+        return new RequestRouters(this, home, ExplainedRequest.of(asked)).taker();
     }
 
     NodeName self() {

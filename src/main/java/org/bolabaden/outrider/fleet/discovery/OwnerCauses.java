@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
-import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -34,7 +34,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                                         state.known().offers(),
                                         state.files().registry().discovery())
                                 .notes(now),
-                        UnlikeGuards.among(state.shared().routes()).map(copies -> copies.cause(now)))
+                        AccessControlMismatch.among(state.shared().routes()).map(copies -> copies.cause(now)))
                 .flatMap(Function.identity())
                 .distinct();
     }

@@ -9,23 +9,23 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.RequestTaker.OfService;
-import org.bolabaden.outrider.fleet.discovery.RequestTaker.OtherRouter;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
-import org.bolabaden.outrider.fleet.discovery.services.Rival;
+import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /**
  * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule takes it. Pure.
  *
  * @param home this node's routers that are not shared
  */
-record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRequest request) {
+record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, ExplainedRequest request) {
     /**
      * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
      */
@@ -35,22 +35,23 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
     /**
      * A router that may get the request, with the priority that it would have if all containers ran behind one Traefik.
      */
-    record Candidate(Rule rule, int priority, Rival.Kind kind, boolean login, RequestTaker taker) {}
+    record Candidate(Rule rule, int priority, CompetingRouter.Kind kind, boolean login, RequestDestination taker) {}
 
     /**
      * Returns the service or router that gets the request; empty if no router takes it. A router that takes it only
      * from some addresses is named if no other takes it from all.
      */
-    Optional<RequestTaker> taker() {
+    Optional<RequestDestination> taker() {
         Optional<Candidate> first = Stream.of(Rule.Answer.YES, Rule.Answer.PERHAPS)
                 .flatMap(wanted -> request.schemes().stream()
                         .flatMap(scheme -> candidates(scheme)
                                 .filter(one -> request.by(one.rule()) == wanted)
                                 .sorted(ORDER)))
                 .findFirst();
-        return WrittenClaim.of(state.files().registry(), request)
+        return ConfiguredClaim.of(state.files().registry(), request)
                 .filter(written -> first.filter(written::losesTo).isEmpty())
-                .<RequestTaker>map(written -> new OfService(written.service().name()))
+                .<RequestDestination>map(
+                        written -> new OfService(written.service().name()))
                 .or(() -> first.map(Candidate::taker));
     }
 
@@ -68,17 +69,17 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                         .map(variant -> new Candidate(
                                 Rule.asWritten(label.rule()),
                                 variant.priority(),
-                                Rival.Kind.LABEL,
+                                CompetingRouter.Kind.LABEL,
                                 label.login(),
                                 takerOf(label))));
     }
 
-    private RequestTaker takerOf(OfferedRoute label) {
+    private RequestDestination takerOf(OfferedRoute label) {
         // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
         return shared().filter(
                         route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
                                 .anyMatch(own -> own.key().equals(label.key())))
-                .<RequestTaker>map(route -> new OfService(route.name()))
+                .<RequestDestination>map(route -> new OfService(route.name()))
                 .findFirst()
                 .orElseGet(() ->
                         yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's clients alone"));
@@ -94,7 +95,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                         .map(priority -> new Candidate(
                                 Rule.asWritten(route.route().rule()),
                                 priority,
-                                Rival.Kind.STAND_IN,
+                                CompetingRouter.Kind.STAND_IN,
                                 route.route().login(),
                                 new OfService(route.name())))
                         .stream());
@@ -115,9 +116,9 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                 .map(closed -> new Candidate(
                         Rule.asWritten(closed.rule()),
                         closed.priority(),
-                        Rival.Kind.STAND_IN,
+                        CompetingRouter.Kind.STAND_IN,
                         true,
-                        new OtherRouter("is refused here: " + ShownRule.of(closed.rule()) + " " + why(closed))));
+                        new OtherRouter("is refused here: " + RuleRedactor.of(closed.rule()) + " " + why(closed))));
     }
 
     private String why(Forwarding.Closed closed) {
@@ -140,7 +141,7 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                             return new Candidate(
                                     rule,
                                     part.priority(),
-                                    rule.takesUnnamedHosts() ? Rival.Kind.WIDE : Rival.Kind.HOME,
+                                    rule.takesUnnamedHosts() ? CompetingRouter.Kind.WIDE : CompetingRouter.Kind.HOME,
                                     false,
                                     yours(router.router(), rule, "which is local only: " + router.reason()));
                         }));
@@ -154,13 +155,13 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
                         .map(rule -> new Candidate(
                                 rule,
                                 router.priority(),
-                                Rival.Kind.WIDE,
+                                CompetingRouter.Kind.WIDE,
                                 false,
                                 yours(router.router(), rule, "which is a catch-all or a host pattern"))));
     }
 
-    private static RequestTaker yours(String router, Rule rule, String why) {
-        return new OtherRouter("goes to your router '" + router + "' by " + ShownRule.of(rule.text()) + ", " + why);
+    private static RequestDestination yours(String router, Rule rule, String why) {
+        return new OtherRouter("goes to your router '" + router + "' by " + RuleRedactor.of(rule.text()) + ", " + why);
     }
 
     private Stream<SharedRoute> shared() {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -65,7 +65,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
                         .map(router -> underWildcard(host, router)));
     }
 
-    private Cause underWildcard(String host, WideRouter wildcard) {
+    private Cause underWildcard(String host, WildcardRouter wildcard) {
         return Cause.ofConfiguration(
                 CauseKind.TLS_OPTIONS,
                 host + " " + self,

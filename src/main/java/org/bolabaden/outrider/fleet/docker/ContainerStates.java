@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
  * The states of all containers of this node, the stopped ones included, by what their labels ask for. A name for which no container
@@ -43,12 +43,12 @@ public record ContainerStates(
     public record Asker(String project, Set<String> requests, Set<String> singleRules, ContainerState state) {
 
         static Asker of(Container container, ContainerState state) {
-            Stream<AskedRouter> routers =
-                    OutriderLabels.copies(container).isSingle() ? AskedRouter.of(container) : Stream.empty();
+            Stream<DeclaredRouter> routers =
+                    OutriderLabels.copies(container).isSingle() ? DeclaredRouter.of(container) : Stream.empty();
             return new Asker(
                     container.project(),
                     OutriderLabels.requests(container).collect(Collectors.toSet()),
-                    routers.map(AskedRouter::rule)
+                    routers.map(DeclaredRouter::rule)
                             .filter(rule -> rule.contains("Host("))
                             .collect(Collectors.toSet()),
                     state);
@@ -110,7 +110,7 @@ public record ContainerStates(
     }
 
     /** Returns the state of the application's container that asks for the place. */
-    public Optional<ContainerState> of(Place place, ApplicationId application) {
+    public Optional<ContainerState> of(PortOrName place, ApplicationId application) {
         if (place.isPort()) {
             return ofRequest(requests(place, application).getFirst());
         }
@@ -121,7 +121,7 @@ public record ContainerStates(
     }
 
     /** Returns the application once for each Compose project in which a container runs that asks for the host name. */
-    public List<ApplicationId> running(Place place, ApplicationId application) {
+    public List<ApplicationId> running(PortOrName place, ApplicationId application) {
         return askersFor(place, application)
                 .filter(one -> one.state().kind() == ContainerState.Kind.RUNS
                         || one.state().kind() == ContainerState.Kind.UNREADY)
@@ -131,12 +131,12 @@ public record ContainerStates(
     }
 
     /** Returns true if the application's container is gone on purpose. One that has crashed under {@code --rm} is not. */
-    public boolean isRemoved(Place place, ApplicationId application) {
+    public boolean isRemoved(PortOrName place, ApplicationId application) {
         return of(place, application).isEmpty()
                 && requests(place, application).stream().noneMatch(news.removedCrashes()::containsKey);
     }
 
-    private static List<String> requests(Place place, ApplicationId application) {
+    private static List<String> requests(PortOrName place, ApplicationId application) {
         String name = application.name();
         return switch (place.kind()) {
             case PORT -> List.of(PublishedService.key(Section.TCP, application, place.detail()));
@@ -145,7 +145,7 @@ public record ContainerStates(
         };
     }
 
-    private Stream<Asker> askersFor(Place place, ApplicationId application) {
+    private Stream<Asker> askersFor(PortOrName place, ApplicationId application) {
         List<String> requests = requests(place, application);
         List<Asker> named = askers.stream()
                 .filter(one -> !Collections.disjoint(one.requests(), requests))

@@ -28,7 +28,7 @@ public record DockerApi(Path socket) {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final Duration WHOLE = Duration.ofSeconds(10);
     // The largest answer has room for some 10,000 containers.
-    private static final int MOST = 32 << 20;
+    private static final int MAX = 32 << 20;
     private static final int LONGEST_EVENT = 1 << 20;
     private static final int PIECE = 16_384;
     private static final int OK = 200;
@@ -189,8 +189,8 @@ public record DockerApi(Path socket) {
         byte[] piece = new byte[PIECE];
         for (int read = answer.read(piece); read >= 0; read = answer.read(piece)) {
             all.write(piece, 0, read);
-            if (all.size() > MOST) {
-                throw new IOException(socket + " lists more than " + MOST + " bytes");
+            if (all.size() > MAX) {
+                throw new IOException(socket + " lists more than " + MAX + " bytes");
             }
             if (end.hasPassed()) {
                 throw new IOException(socket + " takes longer than " + WHOLE.toSeconds() + " s for its list");

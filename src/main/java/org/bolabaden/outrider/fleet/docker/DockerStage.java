@@ -47,7 +47,7 @@ public final class DockerStage implements Stage {
     // The fields below are used only by the worker's thread.
     private final ContainerChanges changes = new ContainerChanges();
     private final ExitDetails exits = new ExitDetails();
-    private final OrderlyUpdates updates = new OrderlyUpdates();
+    private final GracefulUpdates updates = new GracefulUpdates();
     private final RemovedCrashes crashes = new RemovedCrashes();
     private final VanishedContainers vanishing = new VanishedContainers();
     private final ContainerTroubles troubles = new ContainerTroubles();

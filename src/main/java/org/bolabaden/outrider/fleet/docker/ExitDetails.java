@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class ExitDetails {
 
     /** A host may have thousands of old containers, and the next event must not wait for them all. */
-    private static final int MOST_AT_ONCE = 20;
+    private static final int MAX_AT_ONCE = 20;
 
     private final Map<String, JsonNode> byExit = new HashMap<>();
     private Set<String> ranLast = Set.of();
@@ -35,7 +35,7 @@ final class ExitDetails {
         list.valueStream()
                 .filter(listed -> ContainerState.needsDetails(listed) && !byExit.containsKey(exit(listed)))
                 .sorted(Comparator.comparing(listed -> !ranLast.contains(id(listed))))
-                .limit(MOST_AT_ONCE)
+                .limit(MAX_AT_ONCE)
                 .forEach(listed -> byExit.put(exit(listed), inspect.apply(id(listed))));
         ranLast = list.valueStream()
                 .filter(ContainerState::isRunning)

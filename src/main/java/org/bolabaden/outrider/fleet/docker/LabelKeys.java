@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Shape;
 /** Compares the names of labels with the keys that Traefik knows, and finds the key that a misspelt name is nearest to. Pure. */
 public final class LabelKeys {
     // No label of Traefik has this many dot-separated keys.
-    private static final int MOST_KEYS = 12;
+    private static final int MAX_KEYS = 12;
     private static final Pattern DECODED = Pattern.compile("(?is)traefik\\.(?:http|tcp|udp|tls).*");
     private static final Pattern INDEX = Pattern.compile("\\[[0-9]{1,4}]$");
 
@@ -39,7 +39,7 @@ public final class LabelKeys {
      * if there is none.
      */
     public static Optional<String> known(String label) {
-        List<String> keys = List.of(label.split("\\.", MOST_KEYS));
+        List<String> keys = List.of(label.split("\\.", MAX_KEYS));
         return below(new Shape.Mapping(Map.of("traefik", DynamicShapes.FILE), false), keys, true)
                 .map(found -> String.join(".", found));
     }

@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -101,7 +101,7 @@ public record NodeContainers(
     }
 
     /** Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could not tell them apart. */
-    public List<PublishedService> offersOf(Function<Place, Optional<String>> holder) {
+    public List<PublishedService> offersOf(Function<PortOrName, Optional<String>> holder) {
         List<PublishedService> all = new ArrayList<>(offers);
         offers.stream()
                 .map(PublishedService::place)

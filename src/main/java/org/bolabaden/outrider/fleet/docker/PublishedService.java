@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -145,8 +145,8 @@ public record PublishedService(
     }
 
     /** Returns the port or the host that the container asks for. */
-    public Place place() {
-        return section == Section.HTTP ? Place.site(name) : Place.port(port);
+    public PortOrName place() {
+        return section == Section.HTTP ? PortOrName.site(name) : PortOrName.port(port);
     }
 
     public ApplicationId application() {

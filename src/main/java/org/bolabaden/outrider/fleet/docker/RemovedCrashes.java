@@ -22,7 +22,7 @@ final class RemovedCrashes {
     private static final Set<Integer> CLEAN_ENDS = Set.of(0, 130, 143);
     // A program that runs this long after a signal has survived it.
     private static final Duration SURVIVED = Duration.ofMinutes(5);
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
 
     private final Map<String, Seen> ran = new HashMap<>();
     private final Map<String, Crash> recent = new HashMap<>();
@@ -84,7 +84,7 @@ final class RemovedCrashes {
                 "",
                 "Docker says that " + name + " exited with code " + crash.code() + ", and has removed it");
         OutriderLabels.requests(crash.container()).forEach(request -> byRequest.put(request, state));
-        while (byRequest.size() > MOST) {
+        while (byRequest.size() > MAX) {
             byRequest.pollFirstEntry();
         }
     }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * What a node tells its peers of one update.
@@ -30,7 +30,7 @@ public record UpdateNote(UpdateStep step, long number) {
         entries.filter(entry -> entry.startsWith(":"))
                 .map(ENTRY::matcher)
                 .filter(Matcher::matches)
-                .forEach(parts -> Worded.of(UpdateStep.values(), parts.group(1))
+                .forEach(parts -> LowerCaseEnum.of(UpdateStep.values(), parts.group(1))
                         .ifPresent(step -> requests.computeIfAbsent(
                                         new UpdateNote(step, Long.parseLong(parts.group(2))), _ -> new HashSet<>())
                                 .add(parts.group(3))));

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.fleet.gone;
 
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** Why a node no longer serves a name, and so for how long the name counts as down. */
-public enum Absence implements Worded {
+public enum Absence implements LowerCaseEnum {
     /** The container was stopped. The name is down until it is back or forgotten. */
     STOPPED,
     /** Like {@link #STOPPED}, but the container runs, and Traefik has no router for it. */

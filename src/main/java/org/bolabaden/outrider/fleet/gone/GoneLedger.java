@@ -84,7 +84,7 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
                 .values()
                 .stream()
                 .sorted(Comparator.comparing(ForgottenName::at).reversed().thenComparing(ForgottenName::copy))
-                .limit(GoneReportJson.MOST)
+                .limit(GoneReportJson.MAX)
                 .toList();
     }
 

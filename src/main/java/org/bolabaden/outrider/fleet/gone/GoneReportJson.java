@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.Worded;
 
 /** A {@link GoneReport} as JSON. An invalid entry is left out, and the others hold. */
 @RegisterForReflection(ignoreNested = false)
@@ -19,7 +19,7 @@ public record GoneReportJson(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Forgotten> forgotten)
         implements JsonRecord {
 
-    static final int MOST = 5_000;
+    static final int MAX = 5_000;
     private static final int LONGEST_TEXT = 600;
     private static final long LATEST_SECOND = 1L << 40;
     private static final int HIGHEST_PORT = 65_535;
@@ -54,10 +54,10 @@ public record GoneReportJson(
             if (!valid || !isPlausible(since)) {
                 return Stream.empty();
             }
-            return Worded.of(OfferedName.Kind.values(), kind).stream()
+            return LowerCaseEnum.of(OfferedName.Kind.values(), kind).stream()
                     .map(known -> new MissingName(
                             new OfferedName(known, host, port, line(asker)),
-                            Worded.of(Absence.values(), absence).orElse(Absence.UNKNOWN),
+                            LowerCaseEnum.of(Absence.values(), absence).orElse(Absence.UNKNOWN),
                             since,
                             line(why),
                             container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : ""));
@@ -92,7 +92,7 @@ public record GoneReportJson(
 
     public GoneReport toReport() {
         return new GoneReport(
-                missing.stream().flatMap(Missing::read).limit(MOST).toList(),
-                forgotten.stream().flatMap(Forgotten::read).limit(MOST).toList());
+                missing.stream().flatMap(Missing::read).limit(MAX).toList(),
+                forgotten.stream().flatMap(Forgotten::read).limit(MAX).toList());
     }
 }

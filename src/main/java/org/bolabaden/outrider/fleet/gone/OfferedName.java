@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.gone;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The key by which a {@link Claim} is stored and told when its container is gone.
@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.observe.Worded;
 public record OfferedName(Kind kind, String host, int port, String asker) {
 
     /** The kinds of label. */
-    public enum Kind implements Worded {
+    public enum Kind implements LowerCaseEnum {
         ROUTE,
         PASSED,
         OWN_LABEL

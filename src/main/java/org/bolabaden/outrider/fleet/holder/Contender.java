@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
  * A claim, with what is known of the container behind it.
@@ -34,7 +34,7 @@ public record Contender(
         return id.node();
     }
 
-    Place place() {
+    PortOrName place() {
         return claim.place();
     }
 
@@ -60,9 +60,9 @@ public record Contender(
     }
 
     /** Returns true if this is an HTTP router with the host of that place and the name of that copy. */
-    boolean hasRouter(Place at, CopyId other) {
+    boolean hasRouter(PortOrName at, CopyId other) {
         return claim.source() == Claim.Source.TRAEFIK
-                && at.kind() == Place.Kind.ROUTE
+                && at.kind() == PortOrName.Kind.ROUTE
                 && claim.host().text().equals(at.host())
                 && isOf(other.application());
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
  * The containers of all nodes that ask for places, and how far this node knows its own.
@@ -20,23 +20,23 @@ import org.bolabaden.outrider.fleet.ownership.Place;
  * @param traefikRead false until Traefik has answered this process
  */
 public record Contenders(
-        Map<Place, List<Contender>> byPlace,
-        Map<Place, List<NodeName>> listed,
+        Map<PortOrName, List<Contender>> byPlace,
+        Map<PortOrName, List<NodeName>> listed,
         boolean dockerRead,
         boolean traefikRead) {
     /**
      * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes at each rule that
      * it has on any node, or has a record for.
      */
-    public static Map<Place, List<Contender>> grouped(Stream<Contender> all, Collection<Holder> records) {
+    public static Map<PortOrName, List<Contender>> grouped(Stream<Contender> all, Collection<Holder> records) {
         List<Contender> sorted = all.sorted(Contender.OLDEST_FIRST).toList();
-        Map<Place, List<Contender>> byPlace = new TreeMap<>();
+        Map<PortOrName, List<Contender>> byPlace = new TreeMap<>();
         for (Contender one : sorted) {
-            Stream<Place> offered = sorted.stream()
+            Stream<PortOrName> offered = sorted.stream()
                     .filter(other -> (one.copies().isSingle() || other.copies().isSingle())
                             && one.hasRouter(other.place(), other.id()))
                     .map(Contender::place);
-            Stream<Place> recorded = records.stream()
+            Stream<PortOrName> recorded = records.stream()
                     .filter(holder -> holder.copies().isSingle() && holder.hasRouterOf(one))
                     .map(Holder::place);
             Stream.concat(Stream.of(one.place()), Stream.concat(offered, recorded))
@@ -47,16 +47,16 @@ public record Contenders(
         return byPlace;
     }
 
-    Stream<Contender> at(Place place) {
+    Stream<Contender> at(PortOrName place) {
         return byPlace.getOrDefault(place, List.of()).stream();
     }
 
-    List<NodeName> listedFor(Place place) {
+    List<NodeName> listedFor(PortOrName place) {
         return listed.getOrDefault(place, List.of());
     }
 
     /** Returns true if this process has seen which of its node's containers ask for the place. */
-    boolean knowsOwn(Place place) {
+    boolean knowsOwn(PortOrName place) {
         return dockerRead && (traefikRead || place.isByOwnLabel());
     }
 
@@ -107,7 +107,7 @@ public record Contenders(
      * Returns who holds a place that has no record: the oldest container that says {@code single}. Without one it is the choice of the
      * releases without records: the oldest, or one that was started after that one's application had ended.
      */
-    Optional<Contender> first(Place place) {
+    Optional<Contender> first(PortOrName place) {
         List<Contender> existing = at(place).filter(Contender::exists).toList();
         if (existing.isEmpty()) {
             return Optional.empty();

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The stored fact of who holds one place. Every node keeps it and tells it on. Of two records for a place the one with the higher
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.Worded;
  * @param names what the holder is called
  */
 public record Holder(
-        Place place,
+        PortOrName place,
         long term,
         long revision,
         CopyId id,
@@ -39,7 +39,7 @@ public record Holder(
             .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedRefused());
 
     /** How firmly the place is held. */
-    public enum Standing implements Worded {
+    public enum Standing implements LowerCaseEnum {
         /** The container exists, whether it runs or not, and whether its node lives or not. */
         HOLDS,
         /** The container was removed on purpose, so a new one may take over. */
@@ -72,7 +72,7 @@ public record Holder(
         refused = Set.copyOf(refused);
     }
 
-    static Holder first(Place place, long term, CopyId id, Copies copies, Standing standing) {
+    static Holder first(PortOrName place, long term, CopyId id, Copies copies, Standing standing) {
         return new Holder(place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
 
@@ -117,7 +117,7 @@ public record Holder(
     }
 
     /** Returns the same record for another rule of the holder's router. */
-    Holder at(Place other) {
+    Holder at(PortOrName other) {
         return new Holder(other, term, revision, id, copies, standing, refused, names, turn);
     }
 

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.routes.Copies;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
  * One step of the routing decision: it merges the peers' records with the stored ones, and adds what this node may decide.
@@ -22,14 +22,14 @@ import org.bolabaden.outrider.fleet.ownership.Place;
 public record HolderDecision(
         HolderLedger ledger, FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState> checked) {
     /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
-    static final int MOST_ENDED = 500;
+    static final int MAX_ENDED = 500;
 
     /**
      * What the step needs beside the present facts.
      *
      * @param names the name that the last decision gave the service at each port
      */
-    public record Before(HolderLedger ledger, Map<Place, String> names) {}
+    public record Before(HolderLedger ledger, Map<PortOrName, String> names) {}
 
     /**
      * Decides the holders.
@@ -41,14 +41,14 @@ public record HolderDecision(
             FleetView fleet,
             Contenders contenders,
             Map<CopyState.Of, CopyState> checked,
-            BiPredicate<Place, CopyId> removedHere) {
+            BiPredicate<PortOrName, CopyId> removedHere) {
         HolderLedger heard = before.ledger().hearing(fleet);
-        Map<Place, Holder> all = new TreeMap<>(heard.holders());
+        Map<PortOrName, Holder> all = new TreeMap<>(heard.holders());
         all.values()
                 .removeIf(holder -> !holder.isAgreed() && !contenders.byPlace().containsKey(holder.place()));
         HolderRules rules = new HolderRules(heard, fleet, contenders, removedHere, before.names());
         boolean inherited = before.ledger().knowledge() == HolderLedger.Knowledge.INHERITED;
-        for (Place place : contenders.byPlace().keySet()) {
+        for (PortOrName place : contenders.byPlace().keySet()) {
             Holder known = all.get(place);
             if (known == null || !known.isAgreed()) {
                 rules.first(place, all, inherited)
@@ -57,23 +57,23 @@ public record HolderDecision(
         }
         if (fleet.hasAskedAll()) {
 
-            Turns turns = new Turns(fleet, contenders, checked, heard.hasReturned());
+            ActiveCopyElection turns = new ActiveCopyElection(fleet, contenders, checked, heard.hasReturned());
             all.replaceAll((_, holder) -> rules.after(holder));
             all.replaceAll((_, holder) -> turns.applyTo(holder) ? turns.after(holder) : holder);
         }
         all.values().stream()
                 .filter(holder -> holder.hasEnded() && !contenders.byPlace().containsKey(holder.place()))
-                .skip(MOST_ENDED)
+                .skip(MAX_ENDED)
                 .map(Holder::place)
                 .toList()
                 .forEach(all::remove);
         HolderDecision decided = new HolderDecision(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new HolderDecision(
-                heard.with(all, new OwnNotes(before.ledger(), decided).all()), fleet, contenders, checked);
+                heard.with(all, new LocalCopyNotes(before.ledger(), decided).all()), fleet, contenders, checked);
     }
 
-    Turns turns() {
-        return new Turns(fleet, contenders, checked, ledger.hasReturned());
+    ActiveCopyElection turns() {
+        return new ActiveCopyElection(fleet, contenders, checked, ledger.hasReturned());
     }
 
     Stream<Holder> holders() {
@@ -113,14 +113,14 @@ public record HolderDecision(
                         one.offerId(),
                         new Holdings.Refused(
                                 holder.hasCopy(one) && holder.standing() != Holder.Standing.UNDECIDED,
-                                new HolderWords(this, holder).whyRefused(one))));
+                                new HolderText(this, holder).whyRefused(one))));
         // Traefik has one router for two projects of a node. It stays open while the holder is one of them.
         contenders
                 .at(holder.place())
                 .filter(one -> !refuses(holder, one))
                 .forEach(one -> refused.remove(one.offerId()));
         Copies word = contenders.word(holder);
-        Optional<Turn> turn = turn(holder, word);
+        Optional<ActiveCopy> turn = turn(holder, word);
         return new Holdings.Holding(
                 word,
                 holder.service(),
@@ -139,26 +139,26 @@ public record HolderDecision(
     }
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */
-    private Optional<Turn> turn(Holder holder, Copies word) {
+    private Optional<ActiveCopy> turn(Holder holder, Copies word) {
         if (mayBeReplaced(holder)) {
-            return Optional.of(Turn.none(HolderWords.WAITS));
+            return Optional.of(ActiveCopy.none(HolderText.WAITS));
         }
         if (word.isSingle()) {
             return Optional.of(
                     holder.isServed()
-                            ? new Turn(
+                            ? new ActiveCopy(
                                     Optional.of(holder.node()),
                                     "",
                                     !fleet.peers().isEmpty())
-                            : Turn.none(new HolderWords(this, holder).state()));
+                            : ActiveCopy.none(new HolderText(this, holder).state()));
         }
         if (!turns().applyTo(holder) || !fleet.ofEarlierRelease().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 turns().mayBeOutvoted(holder)
-                        ? Turn.none(HolderWords.OUTVOTED)
-                        : Turn.of(holder.turn().node()));
+                        ? ActiveCopy.none(HolderText.OUTVOTED)
+                        : ActiveCopy.of(holder.turn().node()));
     }
 
     /** Returns true while a {@code single} holder waits for the peers' records. Another node's Traefik refuses its old copy by itself. */
@@ -169,7 +169,7 @@ public record HolderDecision(
     }
 
     /** Returns true if a stopped container has to stay among its node's offers, because it must not count as new when it starts again. */
-    public boolean remembers(Place place, CopyId id) {
+    public boolean remembers(PortOrName place, CopyId id) {
         Holder holder = ledger.holders().get(place);
         return holder != null
                 && contenders
@@ -180,9 +180,9 @@ public record HolderDecision(
     }
 
     /** Returns the places that {@code outrider forget} gives up for a service, a host or a port: none whose holder runs. */
-    public Set<Place> toForget(String name) {
+    public Set<PortOrName> toForget(String name) {
         List<Holder> called = holders()
-                .filter(holder -> new HolderWords(this, holder).isCalled(name))
+                .filter(holder -> new HolderText(this, holder).isCalled(name))
                 .toList();
         return called.stream()
                 .filter(this::canBeForgotten)

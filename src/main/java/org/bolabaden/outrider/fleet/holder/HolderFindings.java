@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -20,7 +20,7 @@ public record HolderFindings(HolderDecision decision) {
         return decision
                 .holders()
                 .flatMap(holder -> Stream.concat(
-                        new RivalCauses(decision, holder, since).all(),
+                        new HolderConflictCauses(decision, holder, since).all(),
                         Stream.concat(stuckTurn(holder, since).stream(), standIn(holder, since).stream())))
                 .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
                 .values()
@@ -28,7 +28,7 @@ public record HolderFindings(HolderDecision decision) {
     }
 
     private Optional<Cause> stuckTurn(Holder holder, Instant since) {
-        Turns turns = decision.turns();
+        ActiveCopyElection turns = decision.turns();
         FleetView fleet = decision.fleet();
         if (!turns.applyTo(holder)
                 || !fleet.hasAskedAll()
@@ -46,12 +46,12 @@ public record HolderFindings(HolderDecision decision) {
         String why = away
                 ? "the copy on " + inTurn
                         + " is active, and without a quorum this node cannot tell a dead node from a network partition"
-                : HolderWords.OUTVOTED;
+                : HolderText.OUTVOTED;
         return Optional.of(refusal(holder, why, unreached.stream(), since));
     }
 
     private Cause refusal(Holder holder, String why, Stream<NodeName> unheard, Instant since) {
-        String name = new HolderWords(decision, holder).name();
+        String name = new HolderText(decision, holder).name();
         String drains = unheard.map(node -> "'outrider drain " + node + "'").collect(Collectors.joining(" and "));
         return Cause.ofOutage(
                 CauseKind.TURN,
@@ -65,11 +65,11 @@ public record HolderFindings(HolderDecision decision) {
 
     private Optional<Cause> standIn(Holder holder, Instant since) {
         List<NodeName> nodes = decision.turns().order(holder).toList();
-        boolean tcp = holder.place().isPort() || holder.place().kind() == Place.Kind.PASSED;
+        boolean tcp = holder.place().isPort() || holder.place().kind() == PortOrName.Kind.PASSED;
         if (!tcp || !decision.contenders().word(holder).standsIn() || nodes.size() < 2) {
             return Optional.empty();
         }
-        String name = new HolderWords(decision, holder).name();
+        String name = new HolderText(decision, holder).name();
         return Optional.of(new Cause(
                 CauseKind.STAND_IN,
                 name,
@@ -94,7 +94,7 @@ public record HolderFindings(HolderDecision decision) {
     }
 
     private Stream<Event> changes(Holder last, Holder holder) {
-        String name = new HolderWords(decision, holder).name();
+        String name = new HolderText(decision, holder).name();
         Stream.Builder<Event> events = Stream.builder();
         boolean withinPool = !decision.contenders().word(holder).takesTurns()
                 && (!holder.place().isPort()

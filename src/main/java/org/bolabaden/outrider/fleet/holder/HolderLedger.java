@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The holders that this node has stored. Immutable.
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.Worded;
 public record HolderLedger(
         Knowledge knowledge,
         boolean waits,
-        Map<Place, Holder> holders,
+        Map<PortOrName, Holder> holders,
         List<CopyNote> notes,
         List<Rank> ranks,
         Map<NodeName, String> addresses) {
@@ -36,7 +36,7 @@ public record HolderLedger(
     public static final HolderLedger UNSAVED = empty(Knowledge.UNSAVED);
 
     /** Whether a place without a record has no holder, or only one that this node has not heard of. */
-    public enum Knowledge implements Worded {
+    public enum Knowledge implements LowerCaseEnum {
         /** There is no file, and no decision was made yet. */
         UNSAVED,
         /** The state is that of a release without holders, whose choices the first decision takes over. */
@@ -94,7 +94,7 @@ public record HolderLedger(
                 fleet.addresses());
     }
 
-    private static Map<Place, Holder> byPlace(Stream<Holder> all) {
+    private static Map<PortOrName, Holder> byPlace(Stream<Holder> all) {
         return all.collect(Collectors.toMap(Holder::place, one -> one, Holder::merge));
     }
 
@@ -124,7 +124,7 @@ public record HolderLedger(
         return new HolderLedger(knowledge, waits, holders, notes, next, addresses);
     }
 
-    HolderLedger with(Map<Place, Holder> records, List<CopyNote> noted) {
+    HolderLedger with(Map<PortOrName, Holder> records, List<CopyNote> noted) {
         return new HolderLedger(knowledge, waits, records, noted, ranks, addresses);
     }
 
@@ -137,13 +137,13 @@ public record HolderLedger(
     }
 
     /** Returns the Compose project of a {@code single} holder on that node. */
-    public Optional<String> projectOn(NodeName node, Place place) {
+    public Optional<String> projectOn(NodeName node, PortOrName place) {
         return Optional.ofNullable(holders.get(place))
                 .filter(holder -> holder.copies().isSingle() && holder.node().equals(node))
                 .flatMap(holder -> holder.id().application().project());
     }
 
-    boolean hasNote(CopyNote.Kind kind, Place place, Contender one) {
+    boolean hasNote(CopyNote.Kind kind, PortOrName place, Contender one) {
         return notes.stream().anyMatch(note -> note.says(kind, place, one));
     }
 
@@ -161,7 +161,7 @@ public record HolderLedger(
     }
 
     /** Returns the ledger after {@code outrider forget} for these places. */
-    public HolderLedger forgetting(Set<Place> places) {
+    public HolderLedger forgetting(Set<PortOrName> places) {
         return changed(one -> places.contains(one.place()) ? one.forgotten() : one);
     }
 

@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
  * Decides what this node writes into the record of a place. It writes only about its own containers, and counts no votes.
@@ -29,14 +29,14 @@ record HolderRules(
         HolderLedger ledger,
         FleetView fleet,
         Contenders contenders,
-        BiPredicate<Place, CopyId> removedHere,
-        Map<Place, String> names) {
+        BiPredicate<PortOrName, CopyId> removedHere,
+        Map<PortOrName, String> names) {
 
     /**
      * Returns the first record of a place; empty if it needs none, as a host does whose copies are a pool. It is a guess until the
      * container's node writes it. A node that has never heard a peer only guesses, so that it displaces no holder later.
      */
-    Optional<Holder> first(Place place, Map<Place, Holder> known, boolean inherited) {
+    Optional<Holder> first(PortOrName place, Map<PortOrName, Holder> known, boolean inherited) {
         return known.values().stream()
                 .filter(other -> other.isAgreed()
                         && other.copies().isSingle()
@@ -47,7 +47,7 @@ record HolderRules(
                 .filter(first -> place.isPort() || contenders.word(first).takesTurns());
     }
 
-    private Holder recorded(Place place, Contender first, Map<Place, Holder> known, boolean inherited) {
+    private Holder recorded(PortOrName place, Contender first, Map<PortOrName, Holder> known, boolean inherited) {
         CopyId id = new CopyId(nodeOfApplication(first, known), first.id().application());
         boolean asked = fleet.hasAskedAll() && !ledger.waits();
         boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
@@ -61,7 +61,7 @@ record HolderRules(
     }
 
     /** A container that is a second copy at one place is so at a new one too, even if it asks for that one first. */
-    private NodeName nodeOfApplication(Contender first, Map<Place, Holder> known) {
+    private NodeName nodeOfApplication(Contender first, Map<PortOrName, Holder> known) {
         return contenders
                 .siblings(first)
                 .flatMap(sibling -> Stream.ofNullable(known.get(sibling.place()))

@@ -3,13 +3,13 @@ package org.bolabaden.outrider.fleet.holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */
-public record Holdings(Map<Place, Holding> byPlace) {
+public record Holdings(Map<PortOrName, Holding> byPlace) {
     /** The state in which no place has a holder. */
     public static final Holdings NONE = new Holdings(Map.of());
 
@@ -21,7 +21,11 @@ public record Holdings(Map<Place, Holding> byPlace) {
      * @param order the nodes with a running copy, in the order in which they get the turn
      */
     public record Holding(
-            Copies copies, String service, Map<CopyId, Refused> refused, Optional<Turn> turn, List<NodeName> order) {}
+            Copies copies,
+            String service,
+            Map<CopyId, Refused> refused,
+            Optional<ActiveCopy> turn,
+            List<NodeName> order) {}
 
     /**
      * Why a container gets no clients.
@@ -30,11 +34,11 @@ public record Holdings(Map<Place, Holding> byPlace) {
      */
     public record Refused(boolean secondCopy, String reason) {}
 
-    public Optional<Holding> at(Place place) {
+    public Optional<Holding> at(PortOrName place) {
         return Optional.ofNullable(byPlace.get(place));
     }
 
-    public Optional<Refused> refusal(Place place, CopyId id) {
+    public Optional<Refused> refusal(PortOrName place, CopyId id) {
         return at(place).map(holding -> holding.refused().get(id));
     }
 }

@@ -65,7 +65,7 @@ public record RankDecision(
         all.values().stream()
                 .filter(Rank::ended)
                 .sorted(Comparator.comparing(Rank::since).reversed())
-                .skip(HolderDecision.MOST_ENDED)
+                .skip(HolderDecision.MAX_ENDED)
                 .map(Rank::claim)
                 .toList()
                 .forEach(all::remove);

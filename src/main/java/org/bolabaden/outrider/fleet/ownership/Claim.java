@@ -170,11 +170,11 @@ public record Claim(
         return sharing == Sharing.SHARED;
     }
 
-    public Place place() {
+    public PortOrName place() {
         return switch (source()) {
-            case TRAEFIK -> Place.route(host.text(), requests.rule());
-            case OUTRIDER -> hasHost() ? Place.site(host.text()) : Place.port(port);
-            case TCP_ROUTER, CLIENT_CERTIFICATE -> Place.passed(host.text(), port);
+            case TRAEFIK -> PortOrName.route(host.text(), requests.rule());
+            case OUTRIDER -> hasHost() ? PortOrName.site(host.text()) : PortOrName.port(port);
+            case TCP_ROUTER, CLIENT_CERTIFICATE -> PortOrName.passed(host.text(), port);
         };
     }
 

@@ -32,7 +32,7 @@ final class HostContest {
 
     Ownership decide() {
         firstOfItsKind().ifPresent(this::keepOneKind);
-        refuse(new Succession(running(), nodes).refusals());
+        refuse(new ClaimTakeover(running(), nodes).refusals());
         refuse(waitingForAGuardedOwner());
         List<List<Claim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
@@ -70,7 +70,7 @@ final class HostContest {
         List<Claim> kind = running().stream()
                 .filter(claim -> claim.source() == first.source())
                 .toList();
-        Succession succession = new Succession(running(), nodes);
+        ClaimTakeover succession = new ClaimTakeover(running(), nodes);
         if (!kind.isEmpty() && kind.stream().allMatch(succession::isReplaced)) {
             refuse(succession.refusals());
             left.removeIf(claim -> claim.source() == first.source());

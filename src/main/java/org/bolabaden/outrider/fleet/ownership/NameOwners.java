@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.ownership.Refusal.Kind;
  *   <li>services.yaml gives the host backends, or excludes it from discovery.
  *   <li>The host has {@code nodes} in services.yaml, and the claim's node is not among them.
  *   <li>The host has no {@code nodes}, and has another node's name in it.
- *   <li>The claim's node is dead, and a living claim takes its place ({@link Succession}).
+ *   <li>The claim's node is dead, and a living claim takes its place ({@link ClaimTakeover}).
  *   <li>An older claim has the host by the other kind of label, or the same rule and priority for another application
  *       ({@link HostContest}).
  * </ol>

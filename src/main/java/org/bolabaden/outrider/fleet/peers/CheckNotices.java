@@ -23,7 +23,7 @@ public final class CheckNotices {
     private static final int LONGEST_HEADER = 3_000;
 
     // Further services are left out while a list is full, as those of a node that is never asked.
-    private static final int MOST_SERVICES = 2_000;
+    private static final int MAX_SERVICES = 2_000;
 
     private static final Pattern NOTICE =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]{0,252})/(ok|5xx)/([0-9]{1,6})/([0-9]{1,12})");
@@ -49,7 +49,7 @@ public final class CheckNotices {
     }
 
     private static void add(Map<Checked, RequestCounts> list, Checked check, long count, double seconds) {
-        if (list.size() < MOST_SERVICES || list.containsKey(check)) {
+        if (list.size() < MAX_SERVICES || list.containsKey(check)) {
             list.merge(check, RequestCounts.timed(count, seconds, check.failed()), RequestCounts::plus);
         }
     }

@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.observe.Published;
  * It never blocks, except to read the machine's addresses.
  */
 public final class Membership {
-    private static final Duration LEAST_SILENCE = Duration.ofSeconds(10);
+    private static final Duration MIN_SILENCE = Duration.ofSeconds(10);
     private static final int POLLS_MISSED = 3;
     // 'outrider node remove' takes a node out of the list first, and uninstalls it once the other nodes have followed.
     private static final Duration LEAVING = Duration.ofMinutes(5);
@@ -207,8 +207,7 @@ public final class Membership {
     /** Forgets the callers that have stopped, and writes the state file again if that has failed. Call it every few seconds. */
     public void tidy() {
         calls.expire(
-                Collections.max(
-                        List.of(LEAST_SILENCE, settings.peers().interval().multipliedBy(POLLS_MISSED))),
+                Collections.max(List.of(MIN_SILENCE, settings.peers().interval().multipliedBy(POLLS_MISSED))),
                 clock.instant());
         if (stateWriter.isBehind()) {
             keep();

@@ -49,8 +49,8 @@ import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.Worded;
 
 /**
  * A {@link NodeReport} as JSON, the form in which {@code /api/v1/local} returns it and {@code peers.json} keeps it.
@@ -90,14 +90,14 @@ public record NodeReportJson(
     public static final String PATH = "/api/v1/local";
 
     // The longest list that a report may have. No healthy fleet comes near it.
-    private static final int MOST = 20_000;
+    private static final int MAX = 20_000;
     private static final List<String> BOUNDED =
             List.of("/backends/not_up", "/drains", "/undrained", "/in_force", "/vouched", "/ejected");
     // A node with more faults tells its peers the first ones, and shows all of them itself.
-    private static final int MOST_FAULTS = 200;
-    private static final int MOST_CONTAINERS = 2_000;
-    private static final int MOST_ADDRESSES = 16;
-    private static final int MOST_INTERFACES = 1_000;
+    private static final int MAX_FAULTS = 200;
+    private static final int MAX_CONTAINERS = 2_000;
+    private static final int MAX_ADDRESSES = 16;
+    private static final int MAX_INTERFACES = 1_000;
     private static final int LONGEST_TEXT = 500;
     private static final int LONGEST_PROBLEM = 300;
 
@@ -133,7 +133,7 @@ public record NodeReportJson(
 
         /** Returns the fault, unless it is of a step that a later release has added. */
         Optional<NameFault> toFault() {
-            return Worded.of(VisitorStep.values(), step)
+            return LowerCaseEnum.of(VisitorStep.values(), step)
                     .map(known -> new NameFault(host, service, new StepFault(known, kind, title, why, next, outage)));
         }
     }
@@ -144,13 +144,13 @@ public record NodeReportJson(
                     .entrySet().stream()
                             .flatMap(service -> service.getValue().stream()
                                     .map(one -> new Runs(service.getKey(), one.name(), one.image())))
-                            .limit(MOST_CONTAINERS)
+                            .limit(MAX_CONTAINERS)
                             .toList();
         }
 
         static ServiceContainers toContainers(List<Runs> all) {
             return new ServiceContainers(all.stream()
-                    .limit(MOST_CONTAINERS)
+                    .limit(MAX_CONTAINERS)
                     .collect(Collectors.groupingBy(
                             Runs::service,
                             Collectors.flatMapping(
@@ -198,11 +198,11 @@ public record NodeReportJson(
                 containers,
                 new TreeMap<>(view.deadProxies()),
                 view.healthyRoutes().stream().sorted().toList(),
-                view.faults().stream().limit(MOST_FAULTS).map(FaultJson::of).toList(),
+                view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
                 view.edition().map(Edition::toString),
                 view.certificates().map(held -> tree(held, CertificateReportJson::write)),
                 view.gone().equals(GoneReport.NONE) ? Optional.empty() : Optional.of(GoneReportJson.of(view.gone())),
-                view.addresses().stream().limit(MOST_ADDRESSES).toList(),
+                view.addresses().stream().limit(MAX_ADDRESSES).toList(),
                 view.interfaces().stream().sorted().toList(),
                 view.holders().map(HolderReportJson::of),
                 view.receivers().stream().map(ReceiverReportJson::of).toList(),
@@ -239,7 +239,7 @@ public record NodeReportJson(
                 throw new IllegalArgumentException("it names no node");
             }
             for (String list : BOUNDED) {
-                if (root.at(list).size() > MOST) {
+                if (root.at(list).size() > MAX) {
                     throw new IllegalArgumentException(
                             "it lists " + root.at(list).size() + " of something");
                 }
@@ -258,7 +258,7 @@ public record NodeReportJson(
         Map<DrainId, RemainingSessions> left = new HashMap<>();
         inForce.forEach(one -> left.put(one.toId(), new RemainingSessions(one.sessions(), one.serving())));
         Map<NodeName, Boolean> sees = new HashMap<>();
-        if (peers.size() <= MOST) {
+        if (peers.size() <= MAX) {
             peers.forEach((peer, up) -> sees.put(new NodeName(peer), up));
         }
         return new NodeReport(
@@ -283,16 +283,16 @@ public record NodeReportJson(
                 edition.flatMap(Edition::read),
                 AgeReportJson.read(ages),
                 faults.stream()
-                        .limit(MOST_FAULTS)
+                        .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())
                         .toList(),
                 gone.map(GoneReportJson::toReport).orElse(GoneReport.NONE),
                 addresses.stream()
-                        .limit(MOST_ADDRESSES)
+                        .limit(MAX_ADDRESSES)
                         .filter(HostName::isAddress)
                         .toList(),
                 interfaces.stream()
-                        .limit(MOST_INTERFACES)
+                        .limit(MAX_INTERFACES)
                         .filter(HostName::isAddress)
                         .map(KnownNodes::plain)
                         .collect(Collectors.toSet()),
@@ -309,7 +309,7 @@ public record NodeReportJson(
     private Map<BackendId, BackendVerdict.Status> notUp() {
         Map<BackendId, BackendVerdict.Status> found = new HashMap<>();
         for (NotUp one : backends.map(Backends::notUp).orElse(List.of())) {
-            Worded.of(BackendVerdict.Status.values(), one.status()).ifPresent(status -> {
+            LowerCaseEnum.of(BackendVerdict.Status.values(), one.status()).ifPresent(status -> {
                 if (DrainTarget.of("backend", one.backend()) instanceof DrainTarget.OfBackend of) {
                     found.put(of.backend(), status);
                 }

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * Another node's sidecar, as this node sees it. Immutable; times are by this machine's clock.
@@ -43,7 +43,7 @@ public record Peer(
     static final int FALL_AT_FIRST = 6;
 
     /** Whether a peer answers. */
-    public enum Contact implements Worded {
+    public enum Contact implements LowerCaseEnum {
         /** The peer has not been asked often enough to tell whether it is up. */
         UNKNOWN,
         UP,

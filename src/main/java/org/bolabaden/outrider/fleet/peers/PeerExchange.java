@@ -69,7 +69,7 @@ public final class PeerExchange implements AutoCloseable {
         urls = wanted;
         direct.keep(
                 wanted.entrySet().stream()
-                        .map(one -> new PeerLine(one.getKey(), one.getValue(), one.getKey()))
+                        .map(one -> new ReportSource(one.getKey(), one.getValue(), one.getKey()))
                         .toList(),
                 how,
                 () -> waiting);
@@ -85,7 +85,7 @@ public final class PeerExchange implements AutoCloseable {
             relayed.keep(
                     relays.entrySet().stream()
                             .flatMap(one -> Stream.ofNullable(urls.get(one.getValue()))
-                                    .map(url -> new PeerLine(one.getValue(), url, one.getKey())))
+                                    .map(url -> new ReportSource(one.getValue(), url, one.getKey())))
                             .toList(),
                     how,
                     () -> false);
@@ -101,11 +101,11 @@ public final class PeerExchange implements AutoCloseable {
 
     /** A group of loops that poll peers for their reports, and the HTTP client that they share. */
     private final class Lines {
-        private final Map<PeerLine, PeerPolling> open = new HashMap<>();
+        private final Map<ReportSource, PeerPolling> open = new HashMap<>();
         private @Nullable PeerClient client;
 
-        void keep(List<PeerLine> wanted, Peers how, BooleanSupplier waits) {
-            Set<PeerLine> kept = Set.copyOf(wanted);
+        void keep(List<ReportSource> wanted, Peers how, BooleanSupplier waits) {
+            Set<ReportSource> kept = Set.copyOf(wanted);
             open.entrySet().stream()
                     .filter(one -> !kept.contains(one.getKey()))
                     .forEach(one -> one.getValue().close());

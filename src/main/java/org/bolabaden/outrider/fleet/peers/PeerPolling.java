@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.peers.QuestionPace.Outcome;
+import org.bolabaden.outrider.fleet.peers.PollSchedule.Outcome;
 import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Ask;
@@ -41,7 +41,7 @@ final class PeerPolling implements AutoCloseable {
     private final Vertx vertx;
     private final PeerClient client;
     private final PeerStage listener;
-    private final PeerLine line;
+    private final ReportSource line;
     private final NodeName peer;
     private final URI url;
     private final String asked;
@@ -88,7 +88,7 @@ final class PeerPolling implements AutoCloseable {
             Vertx vertx,
             PeerClient client,
             PeerStage listener,
-            PeerLine line,
+            ReportSource line,
             NodeSettings.Peers settings,
             PeerToken token,
             BooleanSupplier waiting) {
@@ -112,7 +112,7 @@ final class PeerPolling implements AutoCloseable {
 
     private void ask(Optional<PeerToken.Loaded> justRead) {
         if (!closed) {
-            QuestionPace pace = new QuestionPace(interval(), waiting.getAsBoolean());
+            PollSchedule pace = new PollSchedule(interval(), waiting.getAsBoolean());
             Duration patience = pace.patience(tag.isPresent());
             Map<String, String> headers = new HashMap<>();
             headers.put(PeerCall.HEADER, listener.introduction());
@@ -146,7 +146,7 @@ final class PeerPolling implements AutoCloseable {
                 .orElseGet(() -> send(headers, within).map(answer -> new Heard(answer, false)));
     }
 
-    private Duration pause(QuestionPace pace, Outcome outcome, long began) {
+    private Duration pause(PollSchedule pace, Outcome outcome, long began) {
         Outcome before = lastOutcome;
         lastOutcome = outcome;
         return pace.pause(before, outcome, Duration.ofNanos(System.nanoTime() - began));

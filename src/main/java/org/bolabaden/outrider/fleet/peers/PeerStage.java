@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.DrainSource;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -182,7 +182,8 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
 
     private boolean passesOn() {
         try {
-            return PassedRouters.passesOn(settings.map(NodeSettings::templates).orElse(List.of()));
+            return PassthroughRouters.passesOn(
+                    settings.map(NodeSettings::templates).orElse(List.of()));
         } catch (IOException unreadable) {
             return true;
         }

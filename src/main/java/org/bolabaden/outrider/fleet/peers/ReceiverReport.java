@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * What a node tells its peers about one of its receivers of messages.
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.Worded;
  */
 public record ReceiverReport(String receiver, long ticket, List<Delivered> delivered) {
     /** A node reports no more problems than this for a receiver. Each node sends the others itself. */
-    public static final int MOST_PROBLEMS = 1_000;
+    public static final int MAX_PROBLEMS = 1_000;
 
     /** Joins the reports on two entries of {@code notify} that lead to the same place. */
     ReceiverReport and(ReceiverReport other) {
@@ -39,7 +39,7 @@ public record ReceiverReport(String receiver, long ticket, List<Delivered> deliv
     }
 
     /** How far a delivered problem has come. */
-    public enum Phase implements Worded {
+    public enum Phase implements LowerCaseEnum {
         /** The node still sees the problem. */
         OPEN,
         /** The node has seen its end, and the receiver does not know that yet. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** A {@link ReceiverReport} as JSON. What cannot be read counts as not delivered. */
 @RegisterForReflection(ignoreNested = false)
@@ -24,9 +24,9 @@ record ReceiverReportJson(String receiver, long ticket, List<DeliveredJson> deli
         }
 
         Optional<ReceiverReport.Delivered> toDelivered() {
-            return Worded.of(ReceiverReport.Phase.values(), phase)
+            return LowerCaseEnum.of(ReceiverReport.Phase.values(), phase)
                     .filter(_ -> incident.length() <= LONGEST_HASH)
-                    .flatMap(known -> Worded.of(Event.Level.values(), level)
+                    .flatMap(known -> LowerCaseEnum.of(Event.Level.values(), level)
                             .map(severity ->
                                     new ReceiverReport.Delivered(problem, incident, known, severity, messages)));
         }
@@ -44,7 +44,7 @@ record ReceiverReportJson(String receiver, long ticket, List<DeliveredJson> deli
                 receiver,
                 ticket,
                 delivered.stream()
-                        .limit(ReceiverReport.MOST_PROBLEMS)
+                        .limit(ReceiverReport.MAX_PROBLEMS)
                         .flatMap(one -> one.toDelivered().stream())
                         .toList());
     }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 /** The last call of each node that polls this one. Thread-safe. */
 final class RecentCalls {
     // Further callers that are not listed are not remembered.
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
 
     private final Map<Key, Call> calls = new LinkedHashMap<>();
 
@@ -28,7 +28,7 @@ final class RecentCalls {
     synchronized boolean note(NodeName node, PeerCall said, Admission admission, Instant now) {
         Key key = new Key(node, admission);
         Call before = calls.get(key);
-        if (before == null && calls.size() >= MOST && admission != Admission.LISTED) {
+        if (before == null && calls.size() >= MAX && admission != Admission.LISTED) {
             return false;
         }
         calls.values()

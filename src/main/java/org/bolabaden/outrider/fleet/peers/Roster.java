@@ -41,7 +41,7 @@ record Roster(
     /** A removed node's address is kept from guarded names no longer than this, because another machine may get it. */
     static final Duration LONGEST_CLOSED = Duration.ofDays(30);
 
-    private static final int MOST_FORMER = 200;
+    private static final int MAX_FORMER = 200;
 
     /**
      * A node that was removed, or the address that a node has left.
@@ -71,7 +71,7 @@ record Roster(
                 Map.copyOf(next),
                 nextOwn,
                 known,
-                List.copyOf(left.subList(Math.max(0, left.size() - MOST_FORMER), left.size())),
+                List.copyOf(left.subList(Math.max(0, left.size() - MAX_FORMER), left.size())),
                 out,
                 removedBy.stream().filter(next::containsKey).collect(Collectors.toSet()));
     }

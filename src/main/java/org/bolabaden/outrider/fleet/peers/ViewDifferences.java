@@ -37,7 +37,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
     private static final Duration REGISTRIES_LAST = Duration.ofSeconds(90);
     // Between peers an edit travels within a few seconds.
     private static final Duration EDITIONS_LAST = Duration.ofSeconds(10);
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     public ViewDifferences {
         open = Map.copyOf(open);
@@ -180,8 +180,8 @@ public record ViewDifferences(Map<Topic, Since> open) {
     }
 
     private static String named(Set<String> names) {
-        String some = String.join(", ", names.stream().limit(MOST_NAMED).toList());
-        return names.size() <= MOST_NAMED ? some : some + " and " + (names.size() - MOST_NAMED) + " more";
+        String some = String.join(", ", names.stream().limit(MAX_NAMED).toList());
+        return names.size() <= MAX_NAMED ? some : some + " and " + (names.size() - MAX_NAMED) + " more";
     }
 
     private static Event told(Topic topic, String words) {

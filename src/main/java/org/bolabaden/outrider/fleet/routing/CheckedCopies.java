@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.ownership.Place;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ActiveMaintenance;
@@ -36,19 +36,19 @@ public final class CheckedCopies {
                         verdicts.apply(backend.id())
                                 .flatMap(verdict -> state(verdict.status(), drained))
                                 .ifPresent(state -> states.merge(
-                                        new CopyState.Of(Place.of(service), backend.node()),
+                                        new CopyState.Of(PortOrName.of(service), backend.node()),
                                         state,
                                         BinaryOperator.minBy(Comparator.naturalOrder())));
                     }
                 });
         decided.planned().passed().stream()
-                .map(PassedService::copies)
+                .map(PassthroughService::copies)
                 .filter(copies -> copies.setting().standsIn())
                 .forEach(copies -> copies.all()
                         .forEach(copy -> state(copy.status(), copy.drained())
                                 .ifPresent(state -> states.put(
                                         new CopyState.Of(
-                                                Place.passed(
+                                                PortOrName.passed(
                                                         copies.name().host(),
                                                         copies.name().port()),
                                                 copy.node()),

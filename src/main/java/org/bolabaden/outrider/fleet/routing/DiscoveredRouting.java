@@ -12,20 +12,20 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.PassedNames;
-import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.MoveCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
-import org.bolabaden.outrider.fleet.discovery.services.UnlikeGuards;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.docker.faults.LoginServers;
+import org.bolabaden.outrider.fleet.docker.faults.AuthServerAdvice;
 import org.bolabaden.outrider.fleet.docker.services.HostContests;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
@@ -43,7 +43,7 @@ public final class DiscoveredRouting {
     private final DiscoveredState state;
     private final LabelledServices labelled;
     private final NewPools.Present served;
-    private final PassedRouting passed;
+    private final PassthroughRouting passed;
     private final SharedChallenges challenges;
     private final List<FleetCopy> ownCopies;
     private final SavedRouting saved;
@@ -54,7 +54,7 @@ public final class DiscoveredRouting {
             DiscoveredState state,
             LabelledServices labelled,
             NewPools.Present served,
-            PassedRouting passed,
+            PassthroughRouting passed,
             SharedChallenges challenges,
             List<FleetCopy> ownCopies,
             SavedRouting saved,
@@ -78,7 +78,7 @@ public final class DiscoveredRouting {
         return state;
     }
 
-    public PassedRouting passed() {
+    public PassthroughRouting passed() {
         return passed;
     }
 
@@ -172,7 +172,7 @@ public final class DiscoveredRouting {
 
     /** Returns the services whose copies have guards of the same kinds, but with other names. */
     public Set<ServiceName> unlikeGuards() {
-        return UnlikeGuards.among(state.shared().routes())
+        return AccessControlMismatch.among(state.shared().routes())
                 .map(copies -> copies.route().name())
                 .collect(Collectors.toSet());
     }
@@ -186,12 +186,12 @@ public final class DiscoveredRouting {
                 .filter(HostName::isAddress);
         return facts.own()
                 .traefik()
-                .flatMap(read -> new LoginServers(containers(), read.config(), address).remedyFor(host));
+                .flatMap(read -> new AuthServerAdvice(containers(), read.config(), address).remedyFor(host));
     }
 
     /** Returns the routers of this node that no other node serves. */
     List<LocalOnlyRouter> home() {
-        return PassedNames.home(memory.own.traefik().home(), passed);
+        return PassthroughNames.home(memory.own.traefik().home(), passed);
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
@@ -200,7 +200,7 @@ public final class DiscoveredRouting {
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
-    Optional<RequestTaker> taker(String asked) {
+    Optional<RequestDestination> taker(String asked) {
         return state.taker(memory.own.traefik().home(), asked);
     }
 }

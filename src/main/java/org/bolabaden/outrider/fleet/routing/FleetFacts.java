@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
@@ -29,7 +29,7 @@ public record FleetFacts(
         OwnNode own,
         PeerFacts peers,
         LinkFacts links,
-        PassFacts passing,
+        PassthroughFacts passing,
         Drains drains,
         Instant now,
         boolean recovering,
@@ -41,7 +41,7 @@ public record FleetFacts(
             OwnNode own,
             PeerFacts peers,
             LinkFacts links,
-            PassFacts passing,
+            PassthroughFacts passing,
             Drains drains,
             Instant now) {
         this(files, own, peers, links, passing, drains, now, false, Map.of());

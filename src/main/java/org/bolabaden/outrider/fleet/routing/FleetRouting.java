@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.FleetContenders;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.ServiceTurns;
 
 /**
@@ -130,10 +130,10 @@ public final class FleetRouting {
         LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
         DiscoveredState state =
                 serving.state(labelled, moves, choices, owners, own.traefik(), new ServiceTurns(holdings, nodes));
-        PassedRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
+        PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
         SharedChallenges challenges = challenges(choices);
 
-        List<PassedService> passedServices = serving.passedServices(passed, state);
+        List<PassthroughService> passedServices = serving.passedServices(passed, state);
         GoneDecision gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
         RoutingResults results = new RoutingResults(facts, files, members, steps);
         OwnReport report = results.report(own, passed, gone.ledger(), holders.report());

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Rank;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.FleetContenders;
@@ -71,12 +71,13 @@ record HolderStep(
                 ledger.hearing(fleet),
                 !Recovery.lacksContainers(facts),
                 facts.own().traefik().isPresent());
-        Map<Place, String> names = new HashMap<>();
+        Map<PortOrName, String> names = new HashMap<>();
         last.stream()
                 .flatMap(registry -> registry.services().values().stream())
                 .filter(service -> service.port().isPresent()
                         && offers.files().service(service.name()).isEmpty())
-                .forEach(service -> names.put(Place.of(service), service.name().value()));
+                .forEach(service ->
+                        names.put(PortOrName.of(service), service.name().value()));
         HolderDecision next = HolderDecision.of(
                 new HolderDecision.Before(ledger, names), fleet, contenders, facts.checked(), offers::isRemoved);
         return new HolderStep(next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
@@ -108,11 +109,11 @@ record HolderStep(
         return heirs.isEmpty() ? this : with(ledger.promoting(heirs).ranks());
     }
 
-    Set<Place> toForget(String name) {
+    Set<PortOrName> toForget(String name) {
         return decision.map(last -> last.toForget(name)).orElse(Set.of());
     }
 
-    HolderStep forgetting(Set<Place> places) {
+    HolderStep forgetting(Set<PortOrName> places) {
         return new HolderStep(ledger.forgetting(places), decision, holdings, report, kept);
     }
 

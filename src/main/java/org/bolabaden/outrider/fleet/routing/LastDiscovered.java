@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -40,7 +40,7 @@ public final class LastDiscovered {
                         HopsFile.in(settings.stateDir()).read(),
                         saved.links(files),
                         saved.owners().dead()),
-                PassFacts.NONE,
+                PassthroughFacts.NONE,
                 Drains.NONE,
                 now);
         return FleetRouting.decide(facts, RoutingMemory.of(saved, files, NodeMark.random(), now))

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
-import org.bolabaden.outrider.fleet.discovery.PassedNames;
+import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.docker.LabelRequests;
@@ -76,7 +76,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                 .map(reading -> steps.of(
                         OwnNames.class,
                         List.of(reading.config(), reading.version(), reading.edge(), files, resolved()),
-                        () -> PassedNames.own(reading, files, resolved())));
+                        () -> PassthroughNames.own(reading, files, resolved())));
     }
 
     RankedOffers offers(OwnClaims own, FleetClaims before, GoneLedger ledger) {

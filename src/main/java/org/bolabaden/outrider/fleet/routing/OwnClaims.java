@@ -12,9 +12,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
@@ -25,14 +25,15 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
  * @param containers the containers with Outrider's own labels
  * @param begun when the node began without state, for ten minutes. Its containers may be yet to start so long
  */
-record OwnClaims(OwnOffers traefik, PassedOffers passed, List<PublishedService> containers, Optional<Instant> begun) {
+record OwnClaims(
+        OwnOffers traefik, PassthroughOffers passed, List<PublishedService> containers, Optional<Instant> begun) {
 
     static OwnClaims restored(FleetOffers saved, NodeName self, NodeMark mark, Instant now) {
         Optional<NodeOffers> own = Optional.ofNullable(saved.routes().get(self));
-        PassedOffers passed = own.map(NodeOffers::passed).orElse(PassedOffers.NONE);
+        PassthroughOffers passed = own.map(NodeOffers::passed).orElse(PassthroughOffers.NONE);
         return new OwnClaims(
                 OwnOffers.restored(own, mark),
-                PassedOffers.NONE.with(passed.claims(), passed.stopped()),
+                PassthroughOffers.NONE.with(passed.claims(), passed.stopped()),
                 saved.containersOf(self),
                 saved.routes().isEmpty() && saved.containers().isEmpty() ? Optional.of(now) : Optional.empty());
     }
@@ -73,7 +74,7 @@ record OwnClaims(OwnOffers traefik, PassedOffers passed, List<PublishedService> 
     }
 
     private static Function<PublishedService, Stream<PublishedService>> sameAmong(List<PublishedService> all) {
-        Map<Place, List<PublishedService>> byPlace =
+        Map<PortOrName, List<PublishedService>> byPlace =
                 all.stream().collect(Collectors.groupingBy(PublishedService::place));
         return one -> byPlace.getOrDefault(one.place(), List.of()).stream().filter(one::isSameAs);
     }

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
@@ -57,7 +57,7 @@ final class OwnRouterFiles {
     }
 
     /** Adds the routers that pass connections through. They stay as they are until Traefik was read. */
-    OwnRouterFiles passed(PassedRouting passed) {
+    OwnRouterFiles passed(PassthroughRouting passed) {
         if (passed.isDecided()) {
             routers.put(RouterFile.PASSED, passed.routers().map(OwnRouters.class::cast));
         }

@@ -8,11 +8,11 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.FleetPart;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.plan.Plan;
  */
 public record PlannedRouting(
         NameTable names,
-        List<PassedService> passed,
+        List<PassthroughService> passed,
         List<Relay> relays,
         OwnFiles files,
         boolean awaitsNodes,
@@ -74,7 +74,7 @@ public record PlannedRouting(
     }
 
     /** Returns a copy with these passed names. */
-    public PlannedRouting with(List<PassedService> others) {
+    public PlannedRouting with(List<PassthroughService> others) {
         return new PlannedRouting(names, others, relays, files, awaitsNodes, recovering, gone);
     }
 
@@ -94,8 +94,8 @@ public record PlannedRouting(
     }
 
     /** Returns the copies of all passed names, by their names as backends. */
-    public Map<BackendId, PassedCopies.Copy> passedCopies() {
-        Map<BackendId, PassedCopies.Copy> all = new HashMap<>();
+    public Map<BackendId, PassthroughCopies.Copy> passedCopies() {
+        Map<BackendId, PassthroughCopies.Copy> all = new HashMap<>();
         passed.forEach(one -> one.byBackend().forEach((backend, copy) -> all.put(backend.id(), copy)));
         return all;
     }

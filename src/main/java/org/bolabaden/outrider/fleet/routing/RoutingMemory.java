@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.gone.GoneName;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 
@@ -26,7 +26,7 @@ public final class RoutingMemory {
     final NodeMoves moves;
     final Set<Integer> ports;
     final NewPools pools;
-    final LastingFaults faults;
+    final PersistentFaults faults;
     final Optional<DiscoveredState> state;
     final StepResults.Kept results;
     final GoneMemory gone;
@@ -39,7 +39,7 @@ public final class RoutingMemory {
             NodeMoves moves,
             Set<Integer> ports,
             NewPools pools,
-            LastingFaults faults,
+            PersistentFaults faults,
             Optional<DiscoveredState> state,
             StepResults.Kept results,
             GoneMemory gone,
@@ -73,7 +73,7 @@ public final class RoutingMemory {
                 NodeMoves.NONE,
                 saved.containers().ports(),
                 new NewPools(saved.owners().pools()),
-                LastingFaults.NONE,
+                PersistentFaults.NONE,
                 Optional.empty(),
                 StepResults.Kept.NONE,
                 GoneMemory.restored(saved.gone()),
@@ -98,7 +98,7 @@ public final class RoutingMemory {
     /** Returns this memory after {@code outrider forget}: the name's outage has ended, and its holder has given it up. */
     public RoutingMemory forgetting(String name, Instant now) {
         List<GoneName> names = goneNames(name);
-        Set<Place> places = new HashSet<>(holders.toForget(name));
+        Set<PortOrName> places = new HashSet<>(holders.toForget(name));
         names.forEach(one -> places.addAll(holders.toForget(
                 one.name().hasHost()
                         ? one.name().host()

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
 import org.bolabaden.outrider.fleet.discovery.own.RefusedRouters;
 import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
@@ -59,7 +59,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
 
     private record LabelFaults(List<NameFault> all) {}
 
-    OwnReport report(OwnClaims own, PassedRouting passed, GoneLedger gone, HolderReport holders) {
+    OwnReport report(OwnClaims own, PassthroughRouting passed, GoneLedger gone, HolderReport holders) {
 
         // The peers keep this node's last offers meanwhile. New ones would lack the leases that it has granted.
         Optional<NodeOffers> routes =
@@ -100,7 +100,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
             FleetClaims claims,
             HostOwners owners,
             LabelledServices labelled,
-            PassedRouting passed,
+            PassthroughRouting passed,
             GoneNames gone) {
         Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
         return steps.of(
@@ -136,7 +136,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
                 .all();
     }
 
-    OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassedRouting passed) {
+    OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassthroughRouting passed) {
         if (facts.recovering()) {
             return OwnFiles.NONE;
         }

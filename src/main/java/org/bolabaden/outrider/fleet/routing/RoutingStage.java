@@ -28,8 +28,8 @@ import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.routing.reports.NewsWaiters;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -64,7 +64,7 @@ public final class RoutingStage implements Stage, CauseSource {
     private final Worker worker;
     private final Object deciding = new Object();
     private final RoutingView view;
-    private final NewsWaiters waiters = new NewsWaiters();
+    private final PendingLongPolls waiters = new PendingLongPolls();
     private final HealthyRoutes healthyRoutes = new HealthyRoutes(waiters::releaseAll);
 
     private final Published<Routing> routing;
@@ -270,7 +270,7 @@ public final class RoutingStage implements Stage, CauseSource {
         }
     }
 
-    public NewsWaiters waiters() {
+    public PendingLongPolls waiters() {
         return waiters;
     }
 

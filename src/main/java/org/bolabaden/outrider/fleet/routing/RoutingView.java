@@ -10,10 +10,10 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.RequestTaker;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
@@ -73,7 +73,7 @@ public final class RoutingView {
     }
 
     /** Returns the state of each name that any node passes through. */
-    public List<PassedName> passed() {
+    public List<PassthroughName> passed() {
         return routing.get().discovered().map(now -> now.passed().names()).orElse(List.of());
     }
 
@@ -120,7 +120,7 @@ public final class RoutingView {
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
-    public Optional<RequestTaker> taker(String asked) {
+    public Optional<RequestDestination> taker(String asked) {
         Routing now = routing.get();
         return now.discovered()
                 .map(details -> details.taker(asked))

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.docker.AskingContainers;
+import org.bolabaden.outrider.fleet.docker.ClaimingContainers;
 import org.bolabaden.outrider.fleet.docker.CopyContainer;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
@@ -17,7 +17,7 @@ public record ServiceContainers(Map<String, List<CopyContainer>> byService) {
 
     /** Finds the containers of this node's offers. A refused container stands behind no copy. */
     static ServiceContainers of(List<FleetCopy> own, NodeContainers docker) {
-        AskingContainers asking = new AskingContainers(docker);
+        ClaimingContainers asking = new ClaimingContainers(docker);
         Map<String, List<CopyContainer>> found = new HashMap<>();
         for (FleetCopy copy : own) {
             copy.service()

@@ -10,14 +10,14 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.OwnOffers;
-import org.bolabaden.outrider.fleet.discovery.PassedNames;
+import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.services.FleetCopies;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.routing.services.ServiceTurns;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
@@ -39,7 +39,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 /** The steps of {@link FleetRouting} that let the claims compete, and make services of the winners. Pure. */
 record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
 
-    private record Passed(List<PassedService> services) {}
+    private record Passed(List<PassthroughService> services) {}
 
     HostOwners owners(HopChoices choices, FleetClaims claims, NodeStates nodes, GoneLedger ledger, Holdings holdings) {
         long forgotten = claims.forgotten(facts.now());
@@ -77,7 +77,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
         });
     }
 
-    PassedRouting passed(
+    PassthroughRouting passed(
             Optional<OwnNames> ownNames,
             FleetOffers offers,
             HostOwners owners,
@@ -92,13 +92,15 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                 facts.passing().portTests().silent(),
                 owners.waiting(),
                 holdings);
-        Optional<PassedOffers> dated =
+        Optional<PassthroughOffers> dated =
                 Optional.ofNullable(offers.routes().get(members.self())).map(NodeOffers::passed);
         Configuration all = labelled.files();
         Set<String> former = facts.peers().formerNodes();
         return steps.of(
-                PassedRouting.class, List.of(ownNames, dated, all, choices, facts.passing(), outages, former), () -> {
-                    PassedOffers ranked = dated.orElse(PassedOffers.NONE);
+                PassthroughRouting.class,
+                List.of(ownNames, dated, all, choices, facts.passing(), outages, former),
+                () -> {
+                    PassthroughOffers ranked = dated.orElse(PassthroughOffers.NONE);
                     // A host that a container has won by outrider.http is not passed through, like one of
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
@@ -106,21 +108,21 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                     Optional<OwnNames> names = taken
                             ? facts.own()
                                     .traefik()
-                                    .map(reading -> PassedNames.own(
+                                    .map(reading -> PassthroughNames.own(
                                             reading, all, facts.links().hops().resolved()))
                             : ownNames;
-                    return PassedRouting.decide(
+                    return PassthroughRouting.decide(
                             names,
                             ranked,
-                            PassedNames.fleet(all, choices, outages).closedTo(former),
+                            PassthroughNames.fleet(all, choices, outages).closedTo(former),
                             facts.passing(),
                             facts.now());
                 });
     }
 
-    List<PassedService> passedServices(PassedRouting passed, DiscoveredState state) {
-        Supplier<Passed> named = () ->
-                new Passed(PassedService.all(passed.copies(), state.running().registry(), members.self()));
+    List<PassthroughService> passedServices(PassthroughRouting passed, DiscoveredState state) {
+        Supplier<Passed> named = () -> new Passed(
+                PassthroughService.all(passed.copies(), state.running().registry(), members.self()));
         return steps.of(Passed.class, List.of(passed, state), named).services();
     }
 
@@ -129,7 +131,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
             DiscoveredState state,
             HostOwners owners,
             LabelledServices labelled,
-            List<PassedService> passed,
+            List<PassthroughService> passed,
             GoneLedger ledger,
             Holdings holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();

@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
-record UnendableSessionCauses(Configuration running, PassedRouting passed, Holdings holdings) {
+record UnendableSessionCauses(Configuration running, PassthroughRouting passed, Holdings holdings) {
     Stream<Cause> causes(Instant now) {
         return holdings.byPlace().entrySet().stream()
                 .filter(held -> held.getValue().copies().standsIn()
@@ -32,15 +32,15 @@ record UnendableSessionCauses(Configuration running, PassedRouting passed, Holdi
                 .stream();
     }
 
-    private Optional<String> why(Place place) {
+    private Optional<String> why(PortOrName place) {
         return switch (place.kind()) {
             case PORT -> Optional.empty();
             case PASSED -> SniName.of(place).flatMap(passed::whyLasting);
             case SITE -> Optional.of("with outrider.http, the proxy connects straight to the copy's port");
             case ROUTE ->
                 running.registry().services().values().stream()
-                        .filter(service ->
-                                service.copies().standsIn() && Place.of(service).equals(place))
+                        .filter(service -> service.copies().standsIn()
+                                && PortOrName.of(service).equals(place))
                         .filter(service -> !service.route().orElseThrow().variants().stream()
                                 .allMatch(variant -> canEnd(service, variant)))
                         .findFirst()
@@ -60,8 +60,8 @@ record UnendableSessionCauses(Configuration running, PassedRouting passed, Holdi
                         .isPresent();
     }
 
-    private static Cause cause(Place place, String why, Instant now) {
-        boolean tcp = place.kind() == Place.Kind.PASSED;
+    private static Cause cause(PortOrName place, String why, Instant now) {
+        boolean tcp = place.kind() == PortOrName.Kind.PASSED;
         return new Cause(
                 CauseKind.LASTING_SESSIONS,
                 place.host(),

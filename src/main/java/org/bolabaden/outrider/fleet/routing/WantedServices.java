@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -34,7 +34,7 @@ public final class WantedServices {
             return plan;
         }
         Set<ServiceName> ended = gone.ended().keySet();
-        List<PassedService> passed = routing.passed().stream()
+        List<PassthroughService> passed = routing.passed().stream()
                 .filter(name -> !ended.contains(name.service().name()))
                 .toList();
         Set<ServiceName> passedNames =

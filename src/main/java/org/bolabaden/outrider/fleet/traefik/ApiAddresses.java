@@ -22,7 +22,7 @@ record ApiAddresses(List<InetAddress> addresses, List<Address> direct) {
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
     // Only a few source addresses are tried, since each may cause a refused request, which a ban list may count.
-    private static final int MOST_SOURCES = 6;
+    private static final int MAX_SOURCES = 6;
 
     /**
      * Lists the local addresses at which to try Traefik's entry points: the port of {@code edge}, and also port 80 if
@@ -53,7 +53,7 @@ record ApiAddresses(List<InetAddress> addresses, List<Address> direct) {
         InetAddress target = address.entryPoint().getAddress();
         return addresses.stream()
                 .filter(source -> !source.equals(target) && source.getAddress().length == target.getAddress().length)
-                .limit(MOST_SOURCES)
+                .limit(MAX_SOURCES)
                 .map(source -> new Address(address.entryPoint(), Optional.of(source)))
                 .toList();
     }

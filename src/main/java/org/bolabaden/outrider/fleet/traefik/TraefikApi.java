@@ -30,7 +30,7 @@ public final class TraefikApi {
     static final String FILE = "file";
     // The most pages to read of one API list. No real Traefik has that many, so this only stops a server that never
     // ends its list.
-    private static final int MOST_PAGES = 100;
+    private static final int MAX_PAGES = 100;
     private static final int PER_PAGE = 1000;
     // The static settings come second in the support dump, before the routers, so only its beginning is read.
     private static final int SETTINGS_BYTES = 1 << 16;
@@ -178,7 +178,7 @@ public final class TraefikApi {
         List<TraefikHttp.Answer> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
-        while (all.size() < MOST_PAGES) {
+        while (all.size() < MAX_PAGES) {
             TraefikHttp.Answer known = all.size() < last.size() ? last.get(all.size()) : TraefikHttp.Answer.NONE;
             all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter, known));
             int next = all.getLast()
@@ -192,7 +192,7 @@ public final class TraefikApi {
             }
             page = next;
         }
-        throw new IOException(base + "/api/" + path + " has more than " + MOST_PAGES + " pages");
+        throw new IOException(base + "/api/" + path + " has more than " + MAX_PAGES + " pages");
     }
 
     List<JsonNode> entries(String path, List<TraefikHttp.Answer> pages) throws IOException {

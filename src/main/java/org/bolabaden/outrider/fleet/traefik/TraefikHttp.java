@@ -26,7 +26,7 @@ final class TraefikHttp {
     private static final Duration WHOLE = Duration.ofSeconds(5);
     // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
     // methods.
-    private static final int MOST = 32 << 20;
+    private static final int MAX = 32 << 20;
 
     // Traefik sends its metrics in pieces of 4 KiB while it prints them, and each would wake the reader.
     private static final Duration PRINTS_METRICS = Duration.ofMillis(5);
@@ -79,7 +79,7 @@ final class TraefikHttp {
             LockSupport.parkNanos(PRINTS_METRICS.toNanos());
             ComparingOutputStream page = last.next();
             InputStream body = connection.getInputStream();
-            try (OutputStream lines = new WantedLines(names, page)) {
+            try (OutputStream lines = new MetricLineFilter(names, page)) {
                 copy("gzip".equals(connection.getContentEncoding()) ? new GZIPInputStream(body) : body, lines);
             }
             return new Answer(ByteBuffer.wrap(page.bytes()), false, Optional.empty());
@@ -173,8 +173,8 @@ final class TraefikHttp {
         int size = 0;
         for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
             size += read;
-            if (size > MOST) {
-                throw new IOException("the answer is larger than " + MOST + " bytes");
+            if (size > MAX) {
+                throw new IOException("the answer is larger than " + MAX + " bytes");
             }
             if (end.hasPassed()) {
                 throw new IOException("the answer takes too long");

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
-import org.bolabaden.outrider.support.observe.ProxyGrowth;
+import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -60,7 +60,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final long startMillis = System.currentTimeMillis();
 
     // The next two fields are guarded by this object's lock.
-    private final ProxyGrowth<TraefikSeries> growth = new ProxyGrowth<>();
+    private final ProxyCounterTotals<TraefikSeries> growth = new ProxyCounterTotals<>();
     private boolean readSinceTaken;
 
     private int failures;

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.links.EdgeGreeting;
+import org.bolabaden.outrider.fleet.discovery.links.TlsHelloProbe;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.budget.EdgeSpeed;
@@ -22,7 +22,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * for them. Not thread-safe.
  */
 final class BackendsByEdge {
-    private static final Advice HANGS = new Advice.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
+    private static final ProbeAdvice HANGS =
+            new ProbeAdvice.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
 
     /** For each edge that has failed two greetings in a row, whether it still takes connections. */
     private final Map<Endpoint, Boolean> failing = new HashMap<>();
@@ -30,19 +31,19 @@ final class BackendsByEdge {
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
     /** Sets the discovered backends to watch, and returns one greeting for each Traefik through which they go. */
-    Map<Endpoint, EdgeGreeting> follow(List<WatchedBackend> all) {
+    Map<Endpoint, TlsHelloProbe> follow(List<WatchedBackend> all) {
         names = all.stream()
                 .collect(Collectors.groupingBy(name -> name.backend().address()));
         failing.keySet().retainAll(names.keySet());
-        Map<Endpoint, EdgeGreeting> greetings = new HashMap<>();
+        Map<Endpoint, TlsHelloProbe> greetings = new HashMap<>();
         names.forEach(
                 (edge, behind) -> greetings.put(edge, greeting(behind.getFirst().backend())));
         return greetings;
     }
 
-    private static EdgeGreeting greeting(Backend first) {
+    private static TlsHelloProbe greeting(Backend first) {
         Duration timeout = first.check().schedule().timeout();
-        return new EdgeGreeting(
+        return new TlsHelloProbe(
                 Optional.of(
                         first.upstreamTls().serverName().orElse(first.address().host())),
                 timeout,
@@ -92,16 +93,16 @@ final class BackendsByEdge {
      *
      * @param promptTwin tells whether the edge of another copy answers in time
      */
-    static Advice advice(CheckStreak greetings, Advice ofOwner, EdgeBudget edge, BooleanSupplier promptTwin) {
-        if (greetings.passes() || ofOwner instanceof Advice.Dead) {
+    static ProbeAdvice advice(CheckStreak greetings, ProbeAdvice ofOwner, EdgeBudget edge, BooleanSupplier promptTwin) {
+        if (greetings.passes() || ofOwner instanceof ProbeAdvice.Dead) {
             return ofOwner;
         }
         if (!greetings.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)) {
-            return Advice.ASK;
+            return ProbeAdvice.ASK;
         }
         if (greetings.failures() == 1 || (edge.answersLate() && !promptTwin.getAsBoolean())) {
             return ofOwner;
         }
-        return greetings.everPassed() || edge.speed() != EdgeSpeed.PROMPT ? HANGS : Advice.ASK;
+        return greetings.everPassed() || edge.speed() != EdgeSpeed.PROMPT ? HANGS : ProbeAdvice.ASK;
     }
 }

@@ -56,9 +56,9 @@ final class ContainerAdviser {
         return healthyByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
     }
 
-    Advice advice(WatchedBackend name) {
+    ProbeAdvice advice(WatchedBackend name) {
         if (name.gone() && !name.isAsked()) {
-            return new Advice.Dead(new FailureReason(FailureReason.Kind.ABSENT));
+            return new ProbeAdvice.Dead(new FailureReason(FailureReason.Kind.ABSENT));
         }
         return BackendsByEdge.advice(
                 greetings(name),
@@ -84,15 +84,15 @@ final class ContainerAdviser {
         return edges.state(name.backend().address()).greetings();
     }
 
-    private Advice ownersAdvice(WatchedBackend name) {
+    private ProbeAdvice ownersAdvice(WatchedBackend name) {
         if (reportsHealthy(healthyByNode, name)) {
-            return Advice.WELL;
+            return ProbeAdvice.WELL;
         }
         if (healthyByNode
                 .getOrDefault(name.backend().node(), Set.of())
                 .contains(ReportedRoutes.closedEntry(name.route()))) {
-            return new Advice.Dead(new FailureReason(FailureReason.Kind.REFUSED));
+            return new ProbeAdvice.Dead(new FailureReason(FailureReason.Kind.REFUSED));
         }
-        return name.gone() && healthyByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
+        return name.gone() && healthyByNode.containsKey(name.backend().node()) ? ProbeAdvice.GONE : ProbeAdvice.ASK;
     }
 }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * What the checks of a container on this node show, if it does not serve. The request through Traefik says that something is wrong, and
@@ -23,7 +23,7 @@ record ContainerSymptom(Kind kind, WatchedBackend name, OwnContainer container) 
     private static final int GATEWAY_TIMEOUT = 504;
 
     /** The ways in which a container fails. */
-    enum Kind implements Worded {
+    enum Kind implements LowerCaseEnum {
         /** Traefik's own health check has taken all servers out. */
         NO_SERVER,
         /** The port has refused every connection so far. */

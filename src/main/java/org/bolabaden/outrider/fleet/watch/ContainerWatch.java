@@ -67,7 +67,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final CopyGate gate;
     private final ContainerAdviser adviser;
     private List<WatchedBackend> copies = List.of();
-    private @Nullable Looks looks;
+    private @Nullable EarlyChecks looks;
     private Map<BackendId, WatchedBackend> names = Map.of();
 
     /**
@@ -109,7 +109,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
      */
     @Override
     public synchronized void configure(Configuration running) {
-        looks = new Looks(engine.get(), running.settings().healthChecks());
+        looks = new EarlyChecks(engine.get(), running.settings().healthChecks());
         edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
         looks.soon(adviser.followed().stream()
@@ -149,7 +149,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         reported.conditions(gate.entries());
     }
 
-    private void watch(List<WatchedBackend> now, Looks looks) {
+    private void watch(List<WatchedBackend> now, EarlyChecks looks) {
         adviser.follow(now);
         Map<BackendId, WatchedBackend> before = names;
         names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
@@ -200,7 +200,9 @@ public final class ContainerWatch implements ProbeListener, Stage {
         if (name == null || before.isEmpty()) {
             return Optional.empty();
         }
-        Advice advice = gate.closed(backend.id()).<Advice>map(Advice.Dead::new).orElseGet(() -> adviser.advice(name));
+        ProbeAdvice advice = gate.closed(backend.id())
+                .<ProbeAdvice>map(ProbeAdvice.Dead::new)
+                .orElseGet(() -> adviser.advice(name));
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known =
@@ -211,7 +213,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         }
         Duration delay = judged(name, KnownResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
-        return Optional.of(advice instanceof Advice.Dead ? delay : edges.onBeat(resting, Instant.now()));
+        return Optional.of(advice instanceof ProbeAdvice.Dead ? delay : edges.onBeat(resting, Instant.now()));
     }
 
     @Override
@@ -256,9 +258,9 @@ public final class ContainerWatch implements ProbeListener, Stage {
             OwnContainers.ports(name)
                     .forEach(port -> looks().engine().probeSoon(new BackendId(OwnContainers.SERVICE, port)));
         }
-        boolean waking = own.sleeps(name) && Sleep.isHeld(result);
+        boolean waking = own.sleeps(name) && SleepDetector.isHeld(result);
         ProbeResult seen = KnownResults.byRoundTrip(result, waking);
-        if (result.passed() && own.advice(name) instanceof Advice.Dead(FailureReason why)) {
+        if (result.passed() && own.advice(name) instanceof ProbeAdvice.Dead(FailureReason why)) {
             seen = health.of(backend.id())
                     .map(known -> KnownResults.failed(why, known, result.at()))
                     .orElse(seen);
@@ -274,7 +276,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
             health.of(id)
                     .flatMap(known -> ContainerSymptom.of(name, known, own::streak))
                     .ifPresentOrElse(symptom -> symptoms.put(id, symptom), () -> symptoms.remove(id));
-            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof Advice.Dead);
+            reported.closed(name.route(), !name.isAsked() && own.advice(name) instanceof ProbeAdvice.Dead);
             reported.health(name.route(), adviser.isWell(name));
         }
         return delay;
@@ -340,7 +342,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         } else if (BackendsByEdge.isUnanswered(greetings)) {
             // Only the results that need no request are brought forward, since the edge has too much work already.
             suspect(byEdge.names(edge).stream()
-                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof Advice.Dead)
+                    .filter(name -> adviser.isWell(name) && adviser.advice(name) instanceof ProbeAdvice.Dead)
                     .toList());
         } else {
             suspect(changed);
@@ -349,7 +351,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         return greetings.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
     }
 
-    private Looks looks() {
+    private EarlyChecks looks() {
         return Objects.requireNonNull(looks);
     }
 

@@ -198,7 +198,7 @@ final class CopyGate {
 
     private static boolean isOfContainer(ProbeResult result) {
         return result.failure().filter(why -> !why.isAbsence()).isPresent()
-                && (result.status() != 0 || Sleep.isHeld(result));
+                && (result.status() != 0 || SleepDetector.isHeld(result));
     }
 
     Optional<CopyCondition> condition(BackendId id) {

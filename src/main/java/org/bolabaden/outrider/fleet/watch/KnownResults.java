@@ -24,11 +24,11 @@ final class KnownResults {
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
     static Optional<ProbeResult> of(
-            Advice advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
+            ProbeAdvice advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
         return switch (advice) {
-            case Advice.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
-            case Advice.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
-            case Advice.Gone _
+            case ProbeAdvice.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
+            case ProbeAdvice.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
+            case ProbeAdvice.Gone _
             when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
             default -> Optional.empty();
         };

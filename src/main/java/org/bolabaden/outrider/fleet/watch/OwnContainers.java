@@ -26,7 +26,7 @@ final class OwnContainers {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
     private final Map<Endpoint, CheckStreak> streaks = new HashMap<>();
-    private final Map<BackendId, Sleep> sleeps = new HashMap<>();
+    private final Map<BackendId, SleepDetector> sleeps = new HashMap<>();
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
     /** Watches the ports of these containers from now on, and returns the checks that this needs. */
@@ -88,7 +88,7 @@ final class OwnContainers {
             remember(port, result, behind);
             return List.of();
         }
-        List<Advice> before = behind.stream().map(this::advice).toList();
+        List<ProbeAdvice> before = behind.stream().map(this::advice).toList();
         remember(port, result, behind);
         return IntStream.range(0, behind.size())
                 .filter(at -> !advice(behind.get(at)).equals(before.get(at)))
@@ -103,8 +103,10 @@ final class OwnContainers {
         behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
     }
 
-    Advice advice(WatchedBackend name) {
-        return name.container().map(own -> rules(name, own).advice()).orElse(name.gone() ? Advice.GONE : Advice.ASK);
+    ProbeAdvice advice(WatchedBackend name) {
+        return name.container()
+                .map(own -> rules(name, own).advice())
+                .orElse(name.gone() ? ProbeAdvice.GONE : ProbeAdvice.ASK);
     }
 
     private OwnerRules rules(WatchedBackend name, OwnContainer own) {
@@ -117,7 +119,7 @@ final class OwnContainers {
     /** Records that a request for the name is being sent. */
     void asking(WatchedBackend name) {
         if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
-            change(name, Sleep::asked);
+            change(name, SleepDetector::asked);
         }
     }
 
@@ -128,14 +130,15 @@ final class OwnContainers {
     boolean answered(WatchedBackend name, ProbeResult result) {
         change(
                 name,
-                sleep ->
-                        result.status() / 100 == 2 && maySleepUnseen(name) ? Sleep.SLEEPS : sleep.afterRequest(result));
+                sleep -> result.status() / 100 == 2 && maySleepUnseen(name)
+                        ? SleepDetector.SLEEPS
+                        : sleep.afterRequest(result));
         if (ports(name).isEmpty()) {
             // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
             // the request woke it.
-            change(name, sleep -> sleep.step() == Sleep.Step.ANSWERED ? Sleep.DEAD : sleep);
+            change(name, sleep -> sleep.step() == SleepDetector.Step.ANSWERED ? SleepDetector.DEAD : sleep);
         }
-        return sleep(name).step() == Sleep.Step.ANSWERED;
+        return sleep(name).step() == SleepDetector.Step.ANSWERED;
     }
 
     /**
@@ -153,11 +156,11 @@ final class OwnContainers {
         return sleep(name).sleeps();
     }
 
-    private Sleep sleep(WatchedBackend name) {
-        return sleeps.getOrDefault(name.backend().id(), Sleep.UNKNOWN);
+    private SleepDetector sleep(WatchedBackend name) {
+        return sleeps.getOrDefault(name.backend().id(), SleepDetector.UNKNOWN);
     }
 
-    private void change(WatchedBackend name, UnaryOperator<Sleep> step) {
+    private void change(WatchedBackend name, UnaryOperator<SleepDetector> step) {
         if (name.container().filter(OwnContainer::mayWake).isPresent()) {
             sleeps.put(name.backend().id(), step.apply(sleep(name)));
         }

@@ -33,7 +33,7 @@ public final class EdgeBudget {
     // A late answer or a timeout counts for this long, which covers the pause between two greetings and a late answer.
     private static final long MEMORY = Duration.ofSeconds(8).toNanos();
     private static final int LATE_ANSWERS_UNTIL_SLOW = 3;
-    private static final int LEAST_WINDOW = 2;
+    private static final int MIN_WINDOW = 2;
     private static final int WIDEST_WINDOW = 32;
     // A handshake takes two round trips. One more place for each 10 ms of a round trip allows 50 handshakes a second.
     private static final long ROUND_TRIP_PER_PLACE = Duration.ofMillis(10).toNanos();
@@ -88,7 +88,7 @@ public final class EdgeBudget {
 
     /** Returns how many handshakes may be under way at once. */
     public synchronized int window() {
-        return (int) Math.min(LEAST_WINDOW + roundTrip / ROUND_TRIP_PER_PLACE, WIDEST_WINDOW);
+        return (int) Math.min(MIN_WINDOW + roundTrip / ROUND_TRIP_PER_PLACE, WIDEST_WINDOW);
     }
 
     /** Returns the nanoseconds that the last connect has taken. */

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.Worded;
 
 /**
  * The node, service or backend that a drain takes out. It need not be in the registry: a target that left it may come
@@ -20,7 +20,7 @@ public sealed interface DrainTarget {
     /** The most characters of a wrong name that an error message repeats. */
     int LONGEST_SHOWN = 100;
 
-    enum Kind implements Worded {
+    enum Kind implements LowerCaseEnum {
         NODE,
         SERVICE,
         BACKEND

@@ -8,7 +8,8 @@ import java.util.Optional;
  * @param said the last result of HAProxy's check, for operators; empty unless it failed
  * @param check the pace of that check; empty unless it runs, and the user has written it
  */
-public record ProxyReport(State state, Answer answer, Question question, String said, Optional<WrittenCheck> check) {
+public record ProxyReport(
+        State state, Answer answer, Question question, String said, Optional<HaproxyCheckTiming> check) {
     public ProxyReport(State state, Answer answer, Question question, String said) {
         this(state, answer, question, said, Optional.empty());
     }

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * its router, and at no service. Time is an argument.
  */
 final class MiddlewareFailures {
-    private final CounterGrowth<String> ofRouters = new CounterGrowth<>();
-    private final CounterGrowth<String> ofServices = new CounterGrowth<>();
+    private final CounterDeltas<String> ofRouters = new CounterDeltas<>();
+    private final CounterDeltas<String> ofServices = new CounterDeltas<>();
 
     /**
      * Returns the routers at which more requests have failed since the last reading than at their services.
@@ -28,14 +28,14 @@ final class MiddlewareFailures {
             Optional<Map<String, ResponseCounts>> services,
             Supplier<Map<String, List<String>>> behind,
             Instant now) {
-        Map<String, Outcomes> served = ofServices.next(services, now);
-        Map<String, Outcomes> failed = new HashMap<>(ofRouters.next(routers, now));
+        Map<String, RequestOutcomes> served = ofServices.next(services, now);
+        Map<String, RequestOutcomes> failed = new HashMap<>(ofRouters.next(routers, now));
         failed.values().removeIf(outcomes -> outcomes.bad() == 0);
         Map<String, List<String>> counted = failed.isEmpty() ? Map.of() : behind.get();
         failed.entrySet()
                 .removeIf(router -> router.getValue().bad()
                         <= counted.getOrDefault(router.getKey(), List.of()).stream()
-                                .mapToLong(service -> served.getOrDefault(service, Outcomes.NONE)
+                                .mapToLong(service -> served.getOrDefault(service, RequestOutcomes.NONE)
                                         .bad())
                                 .sum());
         return failed.keySet();

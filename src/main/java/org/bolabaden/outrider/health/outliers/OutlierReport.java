@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.outliers.Suspicion.Ejection;
-import org.bolabaden.outrider.health.outliers.Suspicion.Trial;
+import org.bolabaden.outrider.health.outliers.OutlierState.Ejection;
+import org.bolabaden.outrider.health.outliers.OutlierState.Trial;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -22,14 +22,14 @@ import org.bolabaden.outrider.support.observe.FaultTracker.Changes;
 
 /** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
-        Map<BackendId, Suspicion> suspicions, Map<ServiceName, VisitorErrors> failing, Set<ServiceName> countedApart) {
+        Map<BackendId, OutlierState> suspicions, Map<ServiceName, SiteErrors> failing, Set<ServiceName> countedApart) {
     static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
 
     // The status shows a suspected backend's reduced share only after this time. A suspicion that ends sooner was
     // caused by bad requests, or by a backend that died.
     private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
 
-    static OutlierReport of(Map<ServiceName, ServiceWatch> watches, Instant now) {
+    static OutlierReport of(Map<ServiceName, OutlierDetector> watches, Instant now) {
         OutlierReport report = new OutlierReport(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
         watches.forEach((service, watch) -> {
             report.suspicions.putAll(watch.suspicions());
@@ -42,7 +42,7 @@ record OutlierReport(
     }
 
     /** Returns the evidence against each backend that is in that state. */
-    Map<BackendId, String> having(Class<? extends Suspicion> kind) {
+    Map<BackendId, String> having(Class<? extends OutlierState> kind) {
         return suspicions.entrySet().stream()
                 .filter(one -> kind.isInstance(one.getValue()))
                 .collect(Collectors.toMap(
@@ -100,7 +100,7 @@ record OutlierReport(
         return causes;
     }
 
-    private static Cause cause(BackendId backend, Suspicion suspicion, Instant now) {
+    private static Cause cause(BackendId backend, OutlierState suspicion, Instant now) {
         String service = backend.service().value();
         return new Cause(
                 CauseKind.OUTLIER,

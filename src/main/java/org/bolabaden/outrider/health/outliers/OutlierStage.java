@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the proxies' counters once a second on a thread of its own, and keeps a {@link ServiceWatch} for each site
+ * Looks at the proxies' counters once a second on a thread of its own, and keeps an {@link OutlierDetector} for each site
  * that has visitors. The weights of a pool with many visitors follow each reading of HAProxy.
  */
 public final class OutlierStage implements Stage, CauseSource {
@@ -50,14 +50,14 @@ public final class OutlierStage implements Stage, CauseSource {
     private final Runnable replan;
     private final EventSink events;
     private final Worker worker;
-    private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
+    private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
     private final TraefikOutcomes traefik = new TraefikOutcomes();
     private final MiddlewareFailures middlewares = new MiddlewareFailures();
     private final BackendLatencies latencies = new BackendLatencies();
     private Optional<Map<String, ResponseCounts>> routerCounts = Optional.empty();
-    private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
-    private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
-    private final SteeredPools pools;
+    private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
+    private final Map<ServiceName, CompletableFuture<FrontPageProbes>> asking = new HashMap<>();
+    private final WeightedPools pools;
     private final ServiceFaults faults;
     private Instant nextWatch = Instant.MIN;
     private Instant traefikMovedAt = Instant.EPOCH;
@@ -78,7 +78,7 @@ public final class OutlierStage implements Stage, CauseSource {
      * @param unlikeGuards the services whose copies may let in different visitors
      */
     public record Inputs(
-            Supplier<Rotation> rotation,
+            Supplier<BackendsInRotation> rotation,
             HealthTracker health,
             Function<Service, Balancing> balancing,
             Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
@@ -87,7 +87,7 @@ public final class OutlierStage implements Stage, CauseSource {
             Supplier<Map<String, List<String>>> routers,
             Supplier<Optional<Map<String, ResponseCounts>>> routerCounts,
             Supplier<Set<ServiceName>> unlikeGuards,
-            FullCopies fullCopies,
+            SaturatedCopies fullCopies,
             Prober prober) {}
 
     /** Makes checks beside the schedule. */
@@ -104,7 +104,7 @@ public final class OutlierStage implements Stage, CauseSource {
     public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
         this.inputs = inputs;
         this.faults = new ServiceFaults(events);
-        this.pools = new SteeredPools(inputs, faults);
+        this.pools = new WeightedPools(inputs, faults);
         this.replan = replan;
         this.events = events;
         this.worker = new Worker(
@@ -162,7 +162,7 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     Duration turn(Instant now) {
-        Rotation rotation = inputs.rotation().get();
+        BackendsInRotation rotation = inputs.rotation().get();
         boolean due = !now.isBefore(nextWatch);
         if (due) {
             nextWatch = now.plus(watch(rotation, now));
@@ -186,7 +186,7 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     /** Judges the sites' failures, and returns the pause until the next time. */
-    private Duration watch(Rotation rotation, Instant now) {
+    private Duration watch(BackendsInRotation rotation, Instant now) {
         count(rotation, now);
         latencies.forgetOld(now);
         watches.keySet()
@@ -198,7 +198,8 @@ public final class OutlierStage implements Stage, CauseSource {
                 now,
                 (service, watch) -> judge(
                         watch,
-                        Twins.of(Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
+                        EligibleBackends.of(
+                                Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of),
                         now));
         watches.values().removeIf(watch -> watch.isIdle(now));
         publish(OutlierReport.of(watches, now), rotation);
@@ -210,11 +211,11 @@ public final class OutlierStage implements Stage, CauseSource {
         return Cadence.pause(PACE);
     }
 
-    private static boolean isSite(Rotation.@Nullable Members service) {
+    private static boolean isSite(BackendsInRotation.@Nullable Members service) {
         return service != null && service.service().section() == Section.HTTP && !service.exclusive();
     }
 
-    private void count(Rotation rotation, Instant now) {
+    private void count(BackendsInRotation rotation, Instant now) {
         haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
         countInTraefik(traefik.next(inputs.traefik().get(), rotation, inputs.routers(), now), now);
         Optional<Map<String, ResponseCounts>> routers = inputs.routerCounts().get();
@@ -237,49 +238,49 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     /** A guard that fails keeps its visitors out, so they move only to copies whose guards have the same names. */
-    private void suspectMiddlewares(Set<String> routers, Rotation rotation, Instant now) {
+    private void suspectMiddlewares(Set<String> routers, BackendsInRotation rotation, Instant now) {
         if (routers.isEmpty()) {
             return;
         }
         Set<ServiceName> unlike = inputs.unlikeGuards().get();
         rotation.services().values().stream()
-                .map(Rotation.Members::service)
+                .map(BackendsInRotation.Members::service)
                 .filter(service -> service.hasLocal() && !unlike.contains(service.name()))
                 .filter(service -> service.route()
                         .map(DiscoveredRoute::router)
                         .filter(routers::contains)
                         .isPresent())
-                .forEach(service -> watches.computeIfAbsent(service.name(), _ -> new ServiceWatch())
+                .forEach(service -> watches.computeIfAbsent(service.name(), _ -> new OutlierDetector())
                         .failedInMiddleware(now));
     }
 
-    private void count(Set<BackendId> backends, Outcomes outcomes, Instant now) {
+    private void count(Set<BackendId> backends, RequestOutcomes outcomes, Instant now) {
         latencies.count(backends, outcomes.times(), now);
-        watches.computeIfAbsent(backends.iterator().next().service(), _ -> new ServiceWatch())
+        watches.computeIfAbsent(backends.iterator().next().service(), _ -> new OutlierDetector())
                 .count(now, backends, outcomes);
     }
 
-    private void judge(ServiceWatch watch, Twins twins, Instant now) {
+    private void judge(OutlierDetector watch, EligibleBackends twins, Instant now) {
         ServiceName service = twins.service().name();
-        CompletableFuture<FrontPages> asked = asking.get(service);
+        CompletableFuture<FrontPageProbes> asked = asking.get(service);
         if (asked != null && asked.isDone()) {
             watch.take(asked.join());
             asking.keySet().remove(service);
         }
         watch.judge(twins, now);
         if (watch.wantsFrontPages() && !asking.containsKey(service)) {
-            asking.put(service, FrontPages.ask(twins, inputs.prober(), now));
+            asking.put(service, FrontPageProbes.ask(twins, inputs.prober(), now));
         }
     }
 
-    private void publish(OutlierReport next, Rotation rotation) {
+    private void publish(OutlierReport next, BackendsInRotation rotation) {
         OutlierReport before = report;
         report = next;
 
         next.eventsSince(before)
                 .forEach(event -> events.emit(event.service()
                         .map(service -> rotation.services().get(new ServiceName(service)))
-                        .flatMap(Rotation.Members::allMuted)
+                        .flatMap(BackendsInRotation.Members::allMuted)
                         .map(event::muted)
                         .orElse(event)));
     }
@@ -296,12 +297,12 @@ public final class OutlierStage implements Stage, CauseSource {
         return Stream.concat(
                         report.causes(now, watchTime()).stream(),
                         overloaded.entrySet().stream()
-                                .map(pool -> SteeredPools.overload(pool.getKey(), pool.getValue(), now)))
+                                .map(pool -> WeightedPools.overload(pool.getKey(), pool.getValue(), now)))
                 .toList();
     }
 
     /** Returns the sites of which many requests fail while no backend is to blame. */
-    public Map<ServiceName, VisitorErrors> errors() {
+    public Map<ServiceName, SiteErrors> errors() {
         return report.failing();
     }
 

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.health.weights.LocalQueue.Finding;
  * Tells whether requests queue at this node's copy behind Traefik. Time is an argument, and nothing here does I/O.
  *
  * <p>Traefik counts a request only when it has ended, and cannot tell a wait from a heavy page or a long poll. So long times only raise a
- * suspicion. A {@link PageRace} decides: a queue also holds up Outrider's request, and the same request shows whether another copy has
- * room. Where the front page is not in the queue, or a login answers first, {@link RisingTimes} finds the queue some seconds later.
+ * suspicion. A {@link LatencyComparison} decides: a queue also holds up Outrider's request, and the same request shows whether another copy has
+ * room. Where the front page is not in the queue, or a login answers first, {@link LatencyTrend} finds the queue some seconds later.
  */
 final class QueueWatch {
     private static final double SUSPICIOUS_SECONDS = 0.25;
@@ -25,7 +25,7 @@ final class QueueWatch {
     private static final double WORSE = 1.4;
     // Some front pages take their time by chance. Each series of lost races that breaks off makes the next one longer.
     private static final int FEWEST_LOSSES = 2;
-    private static final int MOST_LOSSES = 6;
+    private static final int MAX_LOSSES = 6;
     private static final Duration BROKEN_SERIES_MEMORY = Duration.ofMinutes(30);
     // Each race lengthens the queues of copies that are all busy.
     private static final Duration AMONG_BUSY_COPIES = Duration.ofSeconds(12);
@@ -37,9 +37,9 @@ final class QueueWatch {
     private static final Duration TWINS_WORD = Duration.ofSeconds(3);
     private static final double URGENT_SECONDS = 1;
 
-    private final RisingTimes times;
+    private final LatencyTrend times;
     private Optional<Instant> suspectedSince = Optional.empty();
-    private Optional<PageRace> last = Optional.empty();
+    private Optional<LatencyComparison> last = Optional.empty();
     private Instant racedAt = Instant.MIN;
     private Duration pause = FIRST_PAUSE;
     private double timeAtRace;
@@ -50,11 +50,11 @@ final class QueueWatch {
     private Instant brokenUntil = Instant.MIN;
 
     QueueWatch(Instant since) {
-        times = new RisingTimes(since);
+        times = new LatencyTrend(since);
     }
 
     /** Takes what the copy has answered since the last call, while it had all visitors of this node. */
-    void count(Outcomes outcomes, Instant now) {
+    void count(RequestOutcomes outcomes, Instant now) {
         times.add(outcomes, now);
         if (suspicion(now).isEmpty()) {
             losses = 0;
@@ -80,17 +80,17 @@ final class QueueWatch {
         losses = 0;
     }
 
-    private Optional<RisingTimes.Reading> fresh(Instant now) {
+    private Optional<LatencyTrend.Reading> fresh(Instant now) {
         return times.latest().filter(reading -> reading.at().plus(FRESH).isAfter(now));
     }
 
-    private Optional<RisingTimes.Reading> suspicion(Instant now) {
+    private Optional<LatencyTrend.Reading> suspicion(Instant now) {
         return fresh(now)
                 .filter(reading -> reading.outcomes().answered() > 0 && reading.open() >= SUSPICIOUS_OPEN)
                 .filter(reading -> reading.time() >= SUSPICIOUS_SECONDS || fails(reading));
     }
 
-    private static boolean fails(RisingTimes.Reading reading) {
+    private static boolean fails(LatencyTrend.Reading reading) {
         return (double) reading.outcomes().failed()
                 >= SUSPICIOUS_FAILURES * (double) reading.outcomes().requests();
     }
@@ -112,7 +112,7 @@ final class QueueWatch {
         return losses > 0 && losses < neededLosses();
     }
 
-    void take(PageRace race, Instant now) {
+    void take(LatencyComparison race, Instant now) {
         boolean slow = !race.isRefused() && Math.min(race.own(), race.twin()) > TWINS_WAIT && !times.areSteady();
         allBusy = slow && race.own() <= 1.3 * race.twin();
         noRoom = allBusy || (slow && !hasRoom(race));
@@ -120,7 +120,7 @@ final class QueueWatch {
             boolean refuses =
                     race.isRefused() && times.latest().filter(QueueWatch::fails).isPresent();
             pause = losses == 0 ? FIRST_PAUSE : longerPause();
-            losses = refuses ? MOST_LOSSES : losses + 1;
+            losses = refuses ? MAX_LOSSES : losses + 1;
         } else {
             if (isUndecided()) {
                 brokenSeries++;
@@ -134,7 +134,7 @@ final class QueueWatch {
         last = Optional.of(race);
         racedAt = now;
         timeAtRace = Math.max(
-                0.9 * timeAtRace, times.latest().map(RisingTimes.Reading::time).orElse(0.0));
+                0.9 * timeAtRace, times.latest().map(LatencyTrend.Reading::time).orElse(0.0));
     }
 
     private Duration longerPause() {
@@ -144,18 +144,18 @@ final class QueueWatch {
     }
 
     private int neededLosses() {
-        return Math.min(MOST_LOSSES, FEWEST_LOSSES + brokenSeries + (times.jumps() ? 2 : 0));
+        return Math.min(MAX_LOSSES, FEWEST_LOSSES + brokenSeries + (times.jumps() ? 2 : 0));
     }
 
     /** A front page may be much heavier than the other pages. Then it takes as long as in the race before. */
-    private boolean hasRoom(PageRace race) {
+    private boolean hasRoom(LatencyComparison race) {
         return race.twin() <= TWINS_WAIT + 2 * times.low()
                 || last.filter(before -> Math.abs(race.twin() / before.twin() - 1) < 0.1)
                         .isPresent();
     }
 
     LocalQueue finding(Instant now) {
-        Optional<PageRace> race =
+        Optional<LatencyComparison> race =
                 last.filter(_ -> racedAt.plus(LONGEST_PAUSE).plus(FRESH).isAfter(now));
         if (race.isPresent() && losses >= neededLosses()) {
             return new LocalQueue(Finding.PROVEN, words(race.get()));
@@ -171,7 +171,7 @@ final class QueueWatch {
                 .orElse(new LocalQueue(Finding.DOUBTED, ""));
     }
 
-    private static String words(PageRace race) {
+    private static String words(LatencyComparison race) {
         return "its front page " + (race.isRefused() ? "was refused" : "took " + millis(race.own()) + " or more")
                 + ", and took " + millis(race.twin()) + " at another copy";
     }

@@ -15,9 +15,9 @@ final class RecentOutcomes {
     private final Deque<Sample> newestFirst = new ArrayDeque<>();
 
     /** The outcomes from one reading. It has several backends if Traefik has counted them together. */
-    private record Sample(Instant at, Set<BackendId> backends, Outcomes outcomes) {}
+    private record Sample(Instant at, Set<BackendId> backends, RequestOutcomes outcomes) {}
 
-    void add(Instant now, Set<BackendId> backends, Outcomes outcomes) {
+    void add(Instant now, Set<BackendId> backends, RequestOutcomes outcomes) {
         newestFirst.addFirst(new Sample(now, backends, outcomes));
     }
 
@@ -39,8 +39,8 @@ final class RecentOutcomes {
      * Sums the outcomes of these backends' most recent requests. It adds whole readings of the proxy's counters, newest
      * first, until they cover {@code requests} requests or none is left.
      */
-    Outcomes latest(int requests, Set<BackendId> backends) {
-        Outcomes sum = Outcomes.NONE;
+    RequestOutcomes latest(int requests, Set<BackendId> backends) {
+        RequestOutcomes sum = RequestOutcomes.NONE;
         Instant reading = Instant.MAX;
         for (Sample sample : newestFirst) {
             if (sum.requests() >= requests && sample.at().isBefore(reading)) {
@@ -55,7 +55,7 @@ final class RecentOutcomes {
     }
 
     /** Sums the outcomes of the others during the time that the backend's {@link #latest} requests cover. */
-    Outcomes alongside(int requests, BackendId backend, Set<BackendId> others) {
+    RequestOutcomes alongside(int requests, BackendId backend, Set<BackendId> others) {
         long covered = 0;
         Instant first = Instant.MAX;
         for (Sample sample : newestFirst) {
@@ -68,12 +68,12 @@ final class RecentOutcomes {
     }
 
     /** Sums the backends' readings after that time. */
-    Outcomes since(Instant time, Set<BackendId> backends) {
+    RequestOutcomes since(Instant time, Set<BackendId> backends) {
         return newestFirst.stream()
                 .takeWhile(sample -> sample.at().isAfter(time))
                 .filter(sample -> backends.containsAll(sample.backends()))
                 .map(Sample::outcomes)
-                .reduce(Outcomes.NONE, Outcomes::plus);
+                .reduce(RequestOutcomes.NONE, RequestOutcomes::plus);
     }
 
     /**

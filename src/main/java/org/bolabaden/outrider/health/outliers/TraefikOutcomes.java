@@ -27,13 +27,13 @@ final class TraefikOutcomes {
     // After that, no late failures of it are expected.
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
-    private final CounterGrowth<String> growth = new CounterGrowth<>();
+    private final CounterDeltas<String> growth = new CounterDeltas<>();
     private final Map<Backend, Instant> takenOut = new HashMap<>();
     private Map<BackendId, Backend> ready = Map.of();
     private long sequence = -1;
 
     /** The outcomes of the requests that went to any of these backends, which are of one service. */
-    record Counted(Set<BackendId> backends, Outcomes outcomes) {}
+    record Counted(Set<BackendId> backends, RequestOutcomes outcomes) {}
 
     /**
      * Returns what has happened since the reading before.
@@ -42,12 +42,12 @@ final class TraefikOutcomes {
      */
     List<Counted> next(
             Optional<Map<String, ResponseCounts>> reading,
-            Rotation rotation,
+            BackendsInRotation rotation,
             Supplier<Map<String, List<String>>> traefik,
             Instant now) {
         follow(rotation, now);
         TraefikServices services = new TraefikServices(rotation, traefik, takenOut.keySet());
-        Map<String, Outcomes> grown = growth.next(reading, now);
+        Map<String, RequestOutcomes> grown = growth.next(reading, now);
         List<Counted> counted = new ArrayList<>();
         grown.forEach((name, outcomes) ->
                 services.behind(name).forEach(backends -> counted.add(new Counted(backends, outcomes))));
@@ -55,13 +55,13 @@ final class TraefikOutcomes {
         return counted;
     }
 
-    private void follow(Rotation rotation, Instant now) {
+    private void follow(BackendsInRotation rotation, Instant now) {
         if (rotation.sequence() == sequence) {
             return;
         }
         Map<BackendId, Backend> next = new HashMap<>();
         rotation.services().values().stream()
-                .flatMap(Rotation.Members::ready)
+                .flatMap(BackendsInRotation.Members::ready)
                 .forEach(backend -> next.put(backend.id(), backend));
         ready.values().stream()
                 .filter(backend -> !next.containsKey(backend.id()))

@@ -23,7 +23,7 @@ final class TraefikServices {
     private static final String PROVIDER = "@file";
     private static final String AT = ":at:";
 
-    private final Rotation rotation;
+    private final BackendsInRotation rotation;
     private final Supplier<Map<String, List<String>>> traefik;
     private final Map<ServiceName, List<Backend>> takenOut;
     private @Nullable Map<String, List<BackendId>> containers;
@@ -35,7 +35,7 @@ final class TraefikServices {
      * @param traefik the services under which Traefik counts each router's requests
      * @param takenOut backends that the plan no longer has ready, and that may still have had requests
      */
-    TraefikServices(Rotation rotation, Supplier<Map<String, List<String>>> traefik, Set<Backend> takenOut) {
+    TraefikServices(BackendsInRotation rotation, Supplier<Map<String, List<String>>> traefik, Set<Backend> takenOut) {
         this.takenOut = takenOut.stream()
                 .collect(Collectors.groupingBy(backend -> backend.id().service()));
         this.rotation = rotation;
@@ -77,7 +77,7 @@ final class TraefikServices {
     }
 
     /** Returns the copies that share the visitors of this node's busy one; empty on the PROXY hop, where HAProxy counts each. */
-    private Optional<Set<BackendId>> sharing(Rotation.Members service, boolean second) {
+    private Optional<Set<BackendId>> sharing(BackendsInRotation.Members service, boolean second) {
         return service.service()
                 .route()
                 .map(route ->
@@ -87,12 +87,12 @@ final class TraefikServices {
                 .filter(backends -> !backends.isEmpty());
     }
 
-    private Stream<Backend> members(Rotation.Members service) {
+    private Stream<Backend> members(BackendsInRotation.Members service) {
         return Stream.concat(
                 service.ready(), takenOut.getOrDefault(service.service().name(), List.of()).stream());
     }
 
-    private Optional<Rotation.Members> planned(String name) {
+    private Optional<BackendsInRotation.Members> planned(String name) {
         try {
             return Optional.ofNullable(rotation.services().get(new ServiceName(name)));
         } catch (IllegalArgumentException usersOwn) {
@@ -126,7 +126,7 @@ final class TraefikServices {
 
     private Map<String, List<BackendId>> findContainers(Map<String, List<String>> countedByRouter) {
         Map<String, List<BackendId>> found = new HashMap<>();
-        for (Rotation.Members service : rotation.services().values()) {
+        for (BackendsInRotation.Members service : rotation.services().values()) {
             List<String> counted = service.service()
                     .route()
                     .map(route -> countedByRouter.get(route.router()))

@@ -70,7 +70,7 @@ public record BackendHealth(
 
         /**
          * The backend stays in rotation although enough checks failed: it answers, and this check has never passed, so
-         * the check may be wrong ({@link FailureWeight}). A check that has passed before never leads to this state.
+         * the check may be wrong ({@link CheckFailurePolicy}). A check that has passed before never leads to this state.
          */
         record Unpassed() implements State {}
 
@@ -145,7 +145,7 @@ public record BackendHealth(
      * @param guarded whether unanswered checks count only when the network is known to work
      * @param credit how much a failure of this check counts
      */
-    record Rules(Thresholds thresholds, Optional<FlapDamping> flap, boolean guarded, FailureWeight credit) {}
+    record Rules(Thresholds thresholds, Optional<FlapDamping> flap, boolean guarded, CheckFailurePolicy credit) {}
 
     /**
      * Counts the changes of a backend's verdict.
@@ -214,7 +214,7 @@ public record BackendHealth(
      * @param finished when the check ended
      */
     public BackendHealth after(ProbeResult result, Instant finished, Thresholds thresholds) {
-        return after(result, finished, new Rules(thresholds, Optional.empty(), false, FailureWeight.FULL));
+        return after(result, finished, new Rules(thresholds, Optional.empty(), false, CheckFailurePolicy.FULL));
     }
 
     /** Returns the backend's health after one more check, judged by the given rules. */

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * This node's judgement of a backend's health.
@@ -29,7 +29,7 @@ public record BackendVerdict(
     }
 
     /** The possible judgements of a backend. */
-    public enum Status implements Worded {
+    public enum Status implements LowerCaseEnum {
         /** No check has finished yet, and the backend is not known to have served before, so it gets no traffic. */
         UNVERIFIED,
         /** The backend may serve. */

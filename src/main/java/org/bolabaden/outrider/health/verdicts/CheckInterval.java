@@ -33,7 +33,7 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
     // The checks of fewer backends seldom meet. Those of more would wait for each other, which would show in their
     // latency.
     private static final int FEWEST_SHARING = 8;
-    private static final int MOST_SHARING = 100;
+    private static final int MAX_SHARING = 100;
 
     /**
      * Returns the delay until the backend's next check.
@@ -78,7 +78,7 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
      * @param backends how many backends this node checks
      */
     Duration shared(Duration delay, Instant began, Duration interval, int backends) {
-        if (backends < FEWEST_SHARING || backends > MOST_SHARING) {
+        if (backends < FEWEST_SHARING || backends > MAX_SHARING) {
             return delay;
         }
         long longest = interval.toMillis();

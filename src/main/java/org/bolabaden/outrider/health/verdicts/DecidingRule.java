@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.health.verdicts;
 
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The rules that can decide a verdict. Their names are public: the API and {@code explain} show them. */
-public enum DecidingRule implements Worded {
+public enum DecidingRule implements LowerCaseEnum {
     /** A backend gets no traffic before its first check, and that check decides at once. */
     FIRST_CHECK,
     /** Enough checks in a row failed to take the backend out. */
@@ -20,7 +20,7 @@ public enum DecidingRule implements Worded {
     ISOLATION,
     /**
      * The verdict concerns a backend that serves or did serve, but whose health check has never passed and so may be
-     * misconfigured: see {@link FailureWeight}.
+     * misconfigured: see {@link CheckFailurePolicy}.
      */
     NEVER_PASSED,
     /** The backend's node reports that it has no container for it. */

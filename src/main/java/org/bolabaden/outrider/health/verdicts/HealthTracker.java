@@ -172,12 +172,12 @@ public final class HealthTracker implements ProbeListener, Stage {
                 && known.last().filter(failureWeight(backend)::excuses).isPresent();
     }
 
-    private FailureWeight failureWeight(Backend backend) {
-        return new FailureWeight(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
+    private CheckFailurePolicy failureWeight(Backend backend) {
+        return new CheckFailurePolicy(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
     }
 
     /** In a hand-written haproxy.cfg, {@code fall} and {@code rise} are the damping that the user has chosen. */
-    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, FailureWeight weight) {
+    private BackendHealth.Rules rules(Backend backend, boolean elsewhere, CheckFailurePolicy weight) {
         boolean damped = flapWritten || (backend.followed().isEmpty() && !checkedByUsersHaproxy.contains(backend.id()));
         return new BackendHealth.Rules(
                 judgement.thresholds(),
@@ -237,7 +237,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         if (result.passed() && passing.size() < listed.size() && passing.add(id)) {
             passed.add(Asked.of(backend));
         }
-        FailureWeight weight = result.passed() ? FailureWeight.FULL : failureWeight(backend);
+        CheckFailurePolicy weight = result.passed() ? CheckFailurePolicy.FULL : failureWeight(backend);
         BackendHealth after = busyWatch.review(
                 backend, before, before.after(result, now, rules(backend, elsewhere, weight)), result, now);
         put(backend, before, after);

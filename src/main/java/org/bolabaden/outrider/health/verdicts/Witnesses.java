@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * the other nodes' Outriders, and the default gateways. It tries to connect, and counts even a refusal as an answer.
  */
 public final class Witnesses {
-    static final int MOST = 24;
+    static final int MAX = 24;
 
     // Any port will do if the gateway refuses closed ports; if it drops such packets, these are the likeliest to be
     // open.
@@ -37,7 +37,7 @@ public final class Witnesses {
     private Witnesses() {}
 
     /**
-     * Returns up to {@value #MOST} hosts to probe as a test of this node's network: the configured ones, then peers,
+     * Returns up to {@value #MAX} hosts to probe as a test of this node's network: the configured ones, then peers,
      * then gateways.
      */
     public static List<Endpoint> of(NodeSettings settings, Registry registry, List<InetAddress> gateways) {
@@ -49,7 +49,7 @@ public final class Witnesses {
         peers(settings, registry).forEach(all::add);
         gateways.forEach(
                 gateway -> GATEWAY_PORTS.forEach(port -> all.add(new Endpoint(gateway.getHostAddress(), port))));
-        return all.stream().limit(MOST).toList();
+        return all.stream().limit(MAX).toList();
     }
 
     private static Stream<Endpoint> peers(NodeSettings settings, Registry registry) {

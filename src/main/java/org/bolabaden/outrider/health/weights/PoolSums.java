@@ -27,9 +27,9 @@ record PoolSums(
      * @param shortest the time with which it counts at least
      * @param longest the time with which it counts at most
      */
-    static PoolSums of(SteeredServer server, boolean timed, double shortest, double longest) {
-        ServerTimes times = server.times();
-        FadingMean errors = server.errors().lasting();
+    static PoolSums of(WeightedServer server, boolean timed, double shortest, double longest) {
+        ServerLatency times = server.times();
+        Ewma errors = server.errors().lasting();
         double share = server.share();
         double time = Math.max(shortest, Math.min(times.asPeer(), longest));
         double unloaded = Math.min(times.usual(), time);

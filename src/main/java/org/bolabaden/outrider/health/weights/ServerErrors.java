@@ -9,8 +9,8 @@ final class ServerErrors {
     // requests.
     private static final double CERTAINTY = 12;
 
-    private final FadingMean recent = new FadingMean();
-    private final FadingMean lasting = new FadingMean();
+    private final Ewma recent = new Ewma();
+    private final Ewma lasting = new Ewma();
     private double answered;
     private double failed;
     private double evidence;
@@ -44,7 +44,7 @@ final class ServerErrors {
     }
 
     /** Returns the failures of the last half minute. */
-    FadingMean lasting() {
+    Ewma lasting() {
         return lasting;
     }
 }

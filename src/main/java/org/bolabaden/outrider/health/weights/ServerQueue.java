@@ -6,7 +6,7 @@ final class ServerQueue {
     private static final double RATE_MEMORY = 3;
     private static final double STANDING_MEMORY = 15;
 
-    private final FadingMean rate = new FadingMean();
+    private final Ewma rate = new Ewma();
     // Requests that wait without making the responses slow, such as long polls. At first, all are taken for such.
     private double standing = Double.MAX_VALUE;
     private double waiting;

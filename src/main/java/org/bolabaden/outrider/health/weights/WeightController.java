@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * <p>Each server keeps a <i>share</i> of its configured weight, and is in one of three states:
  *
  * <ol>
- *   <li><b>Whole.</b> The share is 1. Cumulative sums (CUSUM) in {@link ServerTimes} and {@link ServerErrors} collect evidence that the
+ *   <li><b>Whole.</b> The share is 1. Cumulative sums (CUSUM) in {@link ServerLatency} and {@link ServerErrors} collect evidence that the
  *       server does worse than its peers. The evidence fades, so chance moves no weight, nor do a few requests a minute.
  *   <li><b>Shedding.</b> The evidence suffices, or outlier detection has the server on trial. The share falls to the target below, within
  *       about a second. It keeps about one request a second, without which no recovery would show.
@@ -33,21 +33,21 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * <p>The cube leaves a third at twice the baseline, and a twentieth at four times. The second term applies only to a slow server, and keeps
  * it below its capacity. The limit rises when the peers take on too much, so a server that the pool needs keeps its load, and so do servers
  * that are all slow. Latency shows a queue only after it has passed, and a share that followed it alone would oscillate. So
- * {@link ShareLoop} corrects the share by the requests that wait now, as {@code leastconn} would. While any server sheds load, a whole
+ * {@link WeightLoop} corrects the share by the requests that wait now, as {@code leastconn} would. While any server sheds load, a whole
  * server is relieved of a backlog too.
  *
- * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link NormalLatency}. The baseline leaves
+ * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
  * out a peer that is far faster than that, one with many more errors, and {@link Canaries}.
  *
  * <p>{@link LocalPreference} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
- * queue, the proxy then goes by the open requests, and {@link LentRoom} protects the other servers.
+ * queue, the proxy then goes by the open requests, and {@link SpilloverLimit} protects the other servers.
  */
 public final class WeightController {
     private static final double RATE_MEMORY = 3;
     // With so many requests a second, a recovery shows within twenty seconds.
     private static final double TRICKLE_RATE = 0.8;
-    private static final double LEAST_TRICKLE = 0.02;
-    private static final double MOST_TRICKLE = 0.25;
+    private static final double MIN_TRICKLE = 0.02;
+    private static final double MAX_TRICKLE = 0.25;
     // Errors are often quick. So the time of a server that gives this much more of them than another is no yardstick.
     private static final double MORE_ERRORS = 0.25;
     // As a peer, a server counts with at most UNTYPICAL times the time at this quantile of the pool.
@@ -57,18 +57,18 @@ public final class WeightController {
     private static final double TOO_FAST = 4;
     private static final double OVERLOAD_AFTER = 3;
     // In some pools queues come and go by chance. Each such false alarm doubles the evidence that the next one needs.
-    private static final double MOST_CAUTION = 8;
+    private static final double MAX_CAUTION = 8;
     private static final double CAUTION_MEMORY = 600;
     // If more of the requests go to other hosts, a hand-written haproxy.cfg has overruled the preference.
     private static final double PREFERENCE_IN_FORCE = 0.1;
 
-    private final Map<BackendId, SteeredServer> servers = new HashMap<>();
+    private final Map<BackendId, WeightedServer> servers = new HashMap<>();
     private final LocalPreference preference = new LocalPreference();
-    private final NormalLatency normalLatency = new NormalLatency();
-    private final FadingMean rate = new FadingMean();
-    private final FadingMean elsewhere = new FadingMean();
-    private final FadingMean served = new FadingMean();
-    private final Map<BackendId, LentRoom> lenders = new HashMap<>();
+    private final BaselineLatency normalLatency = new BaselineLatency();
+    private final Ewma rate = new Ewma();
+    private final Ewma elsewhere = new Ewma();
+    private final Ewma served = new Ewma();
+    private final Map<BackendId, SpilloverLimit> lenders = new HashMap<>();
     private double overloadedFor;
     private double caution = 1;
 
@@ -92,7 +92,7 @@ public final class WeightController {
         record(members, elapsed);
         List<PoolMember> locals = members.stream().filter(PoolMember::preferred).toList();
         boolean prefers = !locals.isEmpty() && locals.size() < members.size();
-        boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(LentRoom::isUsedUp);
+        boolean noRoom = !lenders.isEmpty() && lenders.values().stream().allMatch(SpilloverLimit::isUsedUp);
         Optional<String> localShares =
                 prefers ? preference.next(localLoad(locals, rules), queue, noRoom, elapsed) : Optional.empty();
         Map<BackendId, WeightShare> lowered;
@@ -109,12 +109,12 @@ public final class WeightController {
     }
 
     private Map<BackendId, WeightShare> lend(List<PoolMember> members, boolean together, double elapsed) {
-        servers.values().forEach(SteeredServer::restore);
+        servers.values().forEach(WeightedServer::restore);
         lenders.keySet().retainAll(servers.keySet());
         Map<BackendId, WeightShare> lowered = new HashMap<>();
         for (PoolMember member : members) {
             if (!member.preferred()) {
-                LentRoom room = lenders.computeIfAbsent(member.id(), _ -> new LentRoom());
+                SpilloverLimit room = lenders.computeIfAbsent(member.id(), _ -> new SpilloverLimit());
                 room.step(server(member), member.times(), together, elapsed);
                 room.lowered().filter(_ -> !together).ifPresent(share -> lowered.put(member.id(), share));
             }
@@ -133,8 +133,8 @@ public final class WeightController {
         return rate.mean();
     }
 
-    private SteeredServer server(PoolMember member) {
-        return servers.computeIfAbsent(member.id(), _ -> new SteeredServer());
+    private WeightedServer server(PoolMember member) {
+        return servers.computeIfAbsent(member.id(), _ -> new WeightedServer());
     }
 
     /** Returns true if the servers on other hosts get next to no visitors, and not because their weights were lowered. */
@@ -179,17 +179,17 @@ public final class WeightController {
         caution = Math.max(1, caution * Math.exp(-elapsed / CAUTION_MEMORY));
         List<PoolSums> parts = asPeers(serving, elapsed);
         PoolSums all = parts.stream().reduce(PoolSums.NONE, PoolSums::plus);
-        double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), LEAST_TRICKLE, MOST_TRICKLE);
+        double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), MIN_TRICKLE, MAX_TRICKLE);
 
         // Servers that carry another's load have passing queues.
-        boolean tight = servers.values().stream().anyMatch(SteeredServer::isNeeded);
+        boolean tight = servers.values().stream().anyMatch(WeightedServer::isNeeded);
         boolean shedding = all.whole() < serving.size();
-        SteeredServer.Step step = new SteeredServer.Step(
-                rules, trickle, rate() / all.shares(), tight ? MOST_CAUTION : caution, shedding, elapsed, delay);
+        WeightedServer.Step step = new WeightedServer.Step(
+                rules, trickle, rate() / all.shares(), tight ? MAX_CAUTION : caution, shedding, elapsed, delay);
         for (int at = 0; at < serving.size(); at++) {
             PoolMember member = serving.get(at);
             if (server(member).steer(all.without(parts.get(at)), member.suspicion(), step)) {
-                caution = Math.min(2 * caution, MOST_CAUTION);
+                caution = Math.min(2 * caution, MAX_CAUTION);
             }
         }
     }
@@ -199,12 +199,12 @@ public final class WeightController {
         double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
         Predicate<PoolMember> comparable =
                 Canaries.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
-        List<ServerTimes> whole = serving.stream()
+        List<ServerLatency> whole = serving.stream()
                 .filter(comparable)
                 .map(this::server)
-                .filter(SteeredServer::isWhole)
-                .map(SteeredServer::times)
-                .filter(ServerTimes::isKnown)
+                .filter(WeightedServer::isWhole)
+                .map(WeightedServer::times)
+                .filter(ServerLatency::isKnown)
                 .toList();
         double typical = typicalTime(whole);
         double normal = normalLatency.next(whole, typical, rate(), elapsed);
@@ -216,9 +216,9 @@ public final class WeightController {
     }
 
     /** Returns a time at the faster side of these servers, so that slow servers do not excuse each other. */
-    private static double typicalTime(List<ServerTimes> servers) {
+    private static double typicalTime(List<ServerLatency> servers) {
         double[] sorted =
-                servers.stream().mapToDouble(ServerTimes::asPeer).sorted().toArray();
+                servers.stream().mapToDouble(ServerLatency::asPeer).sorted().toArray();
         return sorted.length == 0 ? Double.POSITIVE_INFINITY : sorted[(int) (sorted.length * FASTER_SIDE)];
     }
 
@@ -244,7 +244,7 @@ public final class WeightController {
 
     /** By Little's law, rate times time is the number of open requests. A single one waits for no other. */
     private boolean queues(PoolMember member, double unloaded) {
-        ServerTimes times = server(member).times();
+        ServerLatency times = server(member).times();
         return times.exceeds(unloaded) && rate() * times.mean() >= 2;
     }
 
@@ -267,10 +267,10 @@ public final class WeightController {
                 .average()
                 .orElseThrow();
         if (time > 2 * usual) {
-            return "requests rose from " + SteeredServer.millis(usual) + " to " + SteeredServer.millis(time);
+            return "requests rose from " + WeightedServer.millis(usual) + " to " + WeightedServer.millis(time);
         }
         return queued.stream().anyMatch(PoolMember::busy)
                 ? "checks time out"
-                : "requests take " + SteeredServer.millis(time);
+                : "requests take " + WeightedServer.millis(time);
     }
 }

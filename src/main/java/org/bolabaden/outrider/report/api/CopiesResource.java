@@ -11,7 +11,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
-import org.bolabaden.outrider.report.frontdoor.CopyAnswer;
+import org.bolabaden.outrider.report.frontdoor.ContainerProbeResult;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -46,7 +46,7 @@ public class CopiesResource {
     @Operation(summary = "Asks this node's copy of a service for its page")
     public CopyTrial trial(@Context HttpServerRequest request, @PathParam("service") String service) {
         guard.require(request);
-        CopyAnswer answer = stages.frontDoor().askOwnCopy(service);
+        ContainerProbeResult answer = stages.frontDoor().askOwnCopy(service);
         return new CopyTrial(answer.outcome().word(), answer.words());
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 @ApplicationScoped
 class EventStreamLimit {
-    static final int MOST = 64;
+    static final int MAX = 64;
 
     private final AtomicInteger anybody = new AtomicInteger();
     private final AtomicInteger commands = new AtomicInteger();
@@ -24,10 +24,10 @@ class EventStreamLimit {
      */
     Runnable enter(boolean operator) {
         AtomicInteger present = operator ? commands : anybody;
-        if (present.incrementAndGet() > MOST) {
+        if (present.incrementAndGet() > MAX) {
             present.decrementAndGet();
             throw new ServiceUnavailableException(
-                    MOST + " clients follow the events already: close one, or read the list without following");
+                    MAX + " clients follow the events already: close one, or read the list without following");
         }
         return present::decrementAndGet;
     }

@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Gone Resource")
 public class GoneResource {
 
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMED = 10;
     private static final int LONGEST_NAME = 253;
 
     private final Stages stages;
@@ -55,9 +55,9 @@ public class GoneResource {
 
     private static String listed(GoneNames gone) {
         List<ServiceName> names = List.copyOf(gone.down().keySet());
-        String first = names.stream().limit(MOST_NAMED).map(ServiceName::value).collect(Collectors.joining(", "));
+        String first = names.stream().limit(MAX_NAMED).map(ServiceName::value).collect(Collectors.joining(", "));
         return names.isEmpty()
                 ? "nothing"
-                : first + (names.size() > MOST_NAMED ? " and " + (names.size() - MOST_NAMED) + " more" : "");
+                : first + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }
 }

@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History Resource")
 public class HistoryResource {
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
 
     private final Stages stages;
 
@@ -77,8 +77,8 @@ public class HistoryResource {
     }
 
     private static int checked(int limit) {
-        if (limit < 1 || limit > MOST) {
-            throw new BadRequestException("limit is " + limit + ", expected 1 to " + MOST);
+        if (limit < 1 || limit > MAX) {
+            throw new BadRequestException("limit is " + limit + ", expected 1 to " + MAX);
         }
         return limit;
     }

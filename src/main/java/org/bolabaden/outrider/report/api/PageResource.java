@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Path("/")
 @Gzipped
 public class PageResource {
-    private static final int MOST_CAUSES = 10;
+    private static final int MAX_CAUSES = 10;
     private static final String NO_VERDICT = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
 
     private final PageFiles files;
@@ -51,7 +51,7 @@ public class PageResource {
 
         OverviewJson overview = OverviewJson.of(stages.overview());
         String causes = overview.causes().stream()
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .map(cause -> "<li><strong>%s</strong> – %s<p>→ %s</p></li>"
                         .formatted(Markup.text(cause.sentence()), Markup.text(cause.why()), Markup.text(cause.next())))
                 .collect(Collectors.joining());

@@ -21,7 +21,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.bolabaden.outrider.report.api.access.Callers;
 import org.bolabaden.outrider.report.api.access.ReadAccess;
 import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
-import org.bolabaden.outrider.report.api.connections.WholeRequest;
+import org.bolabaden.outrider.report.api.connections.RequestBuffering;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +84,7 @@ class RequestFilter {
         } else if (!operator && !hasTrustedCertificate(request)) {
             refuse(context, FORBIDDEN, "this needs a client certificate of the CA in api.tls.client_ca_file");
         } else {
-            WholeRequest.await(
+            RequestBuffering.await(
                     context,
                     () -> {
                         if (isHealth(request)) {

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.fleet.routing.reports.NewsWaiters;
+import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ class WaitingPeers {
 
     private final Vertx vertx;
     private final RoutingStage discovery;
-    private final NewsWaiters waiting;
+    private final PendingLongPolls waiting;
 
     // Hashing a thousand routes for each poll would cost more than answering it.
     private final LastResult<String> ownEnd = new LastResult<>();

@@ -12,10 +12,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param logins the login servers before it
  * @param frontPage the request for a second opinion, where a health path may pass while visitors fail
  */
-record Application(String name, List<OwnVisit> containers, List<Endpoint> logins, Optional<OwnVisit> frontPage) {
+record Application(String name, List<SiteProbe> containers, List<Endpoint> logins, Optional<SiteProbe> frontPage) {
     static final Application UNKNOWN = new Application("", List.of(), List.of(), Optional.empty());
 
-    Application with(List<OwnVisit> others) {
+    Application with(List<SiteProbe> others) {
         return new Application(name, others, logins, frontPage);
     }
 }

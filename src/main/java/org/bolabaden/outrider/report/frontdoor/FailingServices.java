@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -25,11 +25,11 @@ final class FailingServices {
         this.events = events;
     }
 
-    void follow(List<WayEvidence> evidence, Plan plan) {
+    void follow(List<RouteEvidence> evidence, Plan plan) {
         Map<String, String> reasons = new TreeMap<>();
         evidence.stream()
                 .filter(way -> way.metByVisitors()
-                        || (way.result() == WayEvidence.Result.PENDING
+                        || (way.result() == RouteEvidence.Result.PENDING
                                 && way.step() == VisitorStep.CONTAINER
                                 && failing.contains(way.name())))
                 .forEach(way -> reasons.putIfAbsent(way.name(), way.seen()));

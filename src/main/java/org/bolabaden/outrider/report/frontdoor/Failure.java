@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.time.Backoff;
 
@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.time.Backoff;
  * @param real false if the request may never have worked, so that its answer says nothing of the site
  * @param served how many visitors were served meanwhile
  */
-record Failure(OwnVisit visit, VisitAnswer answer, boolean real, int count, Instant first, Instant last, long served) {
+record Failure(
+        SiteProbe visit, SiteProbeResult answer, boolean real, int count, Instant first, Instant last, long served) {
     private static final Backoff AT_FIRST = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(3));
     private static final Duration SLOWLY = Duration.ofSeconds(15);
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(5);
@@ -21,7 +22,7 @@ record Failure(OwnVisit visit, VisitAnswer answer, boolean real, int count, Inst
     // An application may refuse the request for good, and must not be pestered.
     private static final Backoff SELDOM = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
 
-    static Failure of(OwnVisit visit, VisitAnswer answer, boolean real, Instant now) {
+    static Failure of(SiteProbe visit, SiteProbeResult answer, boolean real, Instant now) {
         return new Failure(visit, answer, real, 1, now, now, 0);
     }
 
@@ -44,16 +45,17 @@ record Failure(OwnVisit visit, VisitAnswer answer, boolean real, int count, Inst
         if (real) {
             return hasLasted(LONG_OUTAGE) ? SLOWLY : AT_FIRST.after(count);
         }
-        if (answer.hadNoConnection() || (answer.kind() != VisitAnswer.Kind.UNCLEAR && count < 3)) {
+        if (answer.hadNoConnection() || (answer.kind() != SiteProbeResult.Kind.UNCLEAR && count < 3)) {
             return WHILE_UNCONNECTED.after(count);
         }
         return count == 1 ? SLOWLY : SELDOM.after(2 * count - 3);
     }
 
     /** Returns the way's evidence with this failure in it. */
-    WayEvidence evidence(Way way, WayEvidence.Result result) {
-        VisitorStep step =
-                answer.hadNoConnection() && !way.is(Way.Trait.DIRECT) ? VisitorStep.ROUTER : VisitorStep.CONTAINER;
+    RouteEvidence evidence(ProxyRoute way, RouteEvidence.Result result) {
+        VisitorStep step = answer.hadNoConnection() && !way.is(ProxyRoute.Trait.DIRECT)
+                ? VisitorStep.ROUTER
+                : VisitorStep.CONTAINER;
         return way.known()
                 .shownBy(
                         answer.status() == 0
@@ -63,6 +65,6 @@ record Failure(OwnVisit visit, VisitAnswer answer, boolean real, int count, Inst
                         result,
                         step,
                         visit + " " + answer.words(),
-                        real ? VisitRemedies.ofFailure(way) : VisitRemedies.toVerify(way, answer));
+                        real ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, answer));
     }
 }

@@ -22,14 +22,14 @@ import org.bolabaden.outrider.config.registry.settings.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
 import org.bolabaden.outrider.report.verdict.Facts;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -54,7 +54,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final EventSink events;
     private final Worker worker;
     private final RoutingWatch routing;
-    private final WayWatch ways;
+    private final RouteMonitor ways;
     private final FailingServices failing;
     private final EdgeCertificates edge;
     private final Handshakes handshakes;
@@ -89,7 +89,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
             Inputs inputs,
             EdgeCertificates edge,
             BackendCertificates.Inputs backends,
-            WayWatch.Inputs visits,
+            RouteMonitor.Inputs visits,
             EventSink events) {
         this.inputs = inputs;
         this.events = events;
@@ -109,7 +109,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("front_door_fault").reason(bug.toString())));
-        this.ways = new WayWatch(visits, inputs.traefik().budget(), worker::wake);
+        this.ways = new RouteMonitor(visits, inputs.traefik().budget(), worker::wake);
     }
 
     @Override
@@ -182,7 +182,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                     ProxyAddresses.authorities(update.running()),
                     ServedName.toLookUp(update.plan(), update.running().settings()),
                     PlannedRouting.of(update.plan()).passed().stream()
-                            .filter(PassedService::isPassedOn)
+                            .filter(PassthroughService::isPassedOn)
                             .map(passed -> passed.copies().name().toString())
                             .collect(Collectors.toSet()));
         }
@@ -276,7 +276,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     /** Returns what was seen of each way through this node's proxies. */
-    public List<WayEvidence> ways() {
+    public List<RouteEvidence> ways() {
         return ways.evidence(inputs.traefik().answersNow());
     }
 
@@ -286,7 +286,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     /** Asks this node's containers of a service directly, also while they are drained. Blocks for up to ten seconds for each page. */
-    public CopyAnswer askOwnCopy(String service) {
+    public ContainerProbeResult askOwnCopy(String service) {
         return ways.askOwnCopy(service);
     }
 

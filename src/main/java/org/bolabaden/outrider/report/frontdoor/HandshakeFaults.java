@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.tls.BrowserNames;
+import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
 import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
@@ -44,7 +44,7 @@ final class HandshakeFaults {
                     true));
         }
         X509Certificate leaf = shown.chain().getFirst();
-        if (!HostName.isAddress(host) && !BrowserNames.covers(leaf, host)) {
+        if (!HostName.isAddress(host) && !BrowserNameVerifier.covers(leaf, host)) {
             return Optional.of(new StepFault(
                     VisitorStep.CERTIFICATE,
                     "wrong_certificate",

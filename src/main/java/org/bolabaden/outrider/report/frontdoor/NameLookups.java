@@ -35,7 +35,7 @@ public final class NameLookups {
     private static final Backoff WHILE_MISSING = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(30));
     private static final Duration FRESH = Duration.ofSeconds(10);
     private static final int MISSES_OF_A_FAULT = 2;
-    private static final int MOST_NAMES = 10_000;
+    private static final int MAX_NAMES = 10_000;
     private static final StepFault MISSING = new StepFault(
             VisitorStep.DNS,
             "no_address",
@@ -145,7 +145,7 @@ public final class NameLookups {
         // A resolver that gives no answer, perhaps because it ran on the dead node, says nothing new of the name.
         Answer kept =
                 last != null && answer.equals(Answer.NONE) && !last.answer().denied() ? last.answer() : answer;
-        if (last != null || known.size() < MOST_NAMES) {
+        if (last != null || known.size() < MAX_NAMES) {
             known.put(host, new Known(kept, misses, Deadline.after(FRESH)));
         }
         // The name that was found may be the first of its domain, which makes the missing ones faults.

@@ -18,13 +18,13 @@ final class Redirects {
     private Redirects() {}
 
     /** Returns empty for another host, port or router, and for a location that cannot be read. */
-    static Optional<OwnVisit> follow(OwnVisit from, String location, List<String> setCookies) {
+    static Optional<SiteProbe> follow(SiteProbe from, String location, List<String> setCookies) {
         return target(from, location)
                 .filter(path -> isInScope(from, path))
                 .map(path -> withCookies(from.at(path), setCookies));
     }
 
-    private static Optional<String> target(OwnVisit from, String location) {
+    private static Optional<String> target(SiteProbe from, String location) {
         try {
             String start = from.visitorsScheme() + "://" + from.host();
             URI to = location.startsWith("?")
@@ -44,14 +44,14 @@ final class Redirects {
         }
     }
 
-    private static boolean isInScope(OwnVisit from, String page) {
+    private static boolean isInScope(SiteProbe from, String page) {
         return from.terms()
                 .scope()
                 .filter(rule -> Rule.readOrGuess(rule).answer(from.host(), page.split("\\?", 2)[0]) == Rule.Answer.YES)
                 .isPresent();
     }
 
-    private static OwnVisit withCookies(OwnVisit next, List<String> setCookies) {
+    private static SiteProbe withCookies(SiteProbe next, List<String> setCookies) {
         Map<String, String> byName = new TreeMap<>();
         Stream.concat(
                         Stream.of(next.headers().getOrDefault(COOKIE, "").split("; ", -1)),

@@ -8,20 +8,20 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
-import org.bolabaden.outrider.report.frontdoor.Way.Trait;
+import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** What lies behind one router of the user's: its middlewares, its services and their servers. Pure. */
 record RouterChain(Router router, List<Middleware> middlewares, List<TraefikService> services, List<URI> servers) {
     static RouterChain of(Router router, TraefikConfig traefik, ChainResolver chains) {
-        List<Passage> passages = chains.passages(
+        List<RequestChain> passages = chains.passages(
                 router, router.entryPoints().stream().findFirst().orElse(""));
         return new RouterChain(
                 router,
@@ -54,12 +54,12 @@ record RouterChain(Router router, List<Middleware> middlewares, List<TraefikServ
      * @param page the page to ask for; empty if the container must get no request
      * @param checked whether a check of the user's asks through the proxy all the time
      */
-    Way addTo(Way way, Optional<String> page, Optional<String> scope, boolean checked) {
+    ProxyRoute addTo(ProxyRoute way, Optional<String> page, Optional<String> scope, boolean checked) {
         List<Endpoint> ports = servers.stream().map(Endpoint::of).toList();
         boolean callsOut = has("forwardauth");
         boolean shielded = middlewares.stream().anyMatch(Middleware::guards)
-                || (!way.isIdle() && !way.visit().map(OwnVisit::path).equals(page));
-        List<OwnVisit> containers =
+                || (!way.isIdle() && !way.visit().map(SiteProbe::path).equals(page));
+        List<SiteProbe> containers =
                 page.map(path -> containers(way.known().host(), path, scope)).orElse(List.of());
         return way.visit()
                 .map(visit -> way.asking(
@@ -80,8 +80,8 @@ record RouterChain(Router router, List<Middleware> middlewares, List<TraefikServ
                         services.stream()
                                 .map(service -> service.definition().at(service.type()))
                                 .toList())
-                .countedAs(router.name(), VisitorCounts.ofService(router.service()))
-                .passing(WayWords.of(
+                .countedAs(router.name(), ClientRequestCounts.ofService(router.service()))
+                .passing(RouteDescription.of(
                         middlewares,
                         services.stream()
                                 .flatMap(service -> service.servers().stream())
@@ -93,7 +93,7 @@ record RouterChain(Router router, List<Middleware> middlewares, List<TraefikServ
     }
 
     /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. So are mirrors and spares. */
-    private List<OwnVisit> containers(String host, String page, Optional<String> scope) {
+    private List<SiteProbe> containers(String host, String page, Optional<String> scope) {
         if (services.size() != 1
                 || middlewares.stream()
                         .anyMatch(one -> one.rewritesPath() && one.type().endsWith("regex"))) {
@@ -104,7 +104,7 @@ record RouterChain(Router router, List<Middleware> middlewares, List<TraefikServ
                 .filter(url -> services.getFirst().healthyServers().contains(url.toString())
                         && isAskable(url)
                         && path.matches("/[!-~]*"))
-                .map(url -> OwnVisit.request(Endpoint.of(url), "https".equals(url.getScheme()), host, path)
+                .map(url -> SiteProbe.request(Endpoint.of(url), "https".equals(url.getScheme()), host, path)
                         .following(scope.filter(_ -> path.equals(page)))
                         .direct(router.tlsOptions().isPresent()))
                 .toList();

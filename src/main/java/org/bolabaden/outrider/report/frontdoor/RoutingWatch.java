@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.AllRouters;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
@@ -103,7 +103,7 @@ final class RoutingWatch {
                 .filter(one -> one.getValue() instanceof Fate.Routed)
                 .map(one -> one.getKey().service())
                 .collect(Collectors.toUnmodifiableSet());
-        passed = reading.map(one -> PassedRouters.passingOn(one.tcp()))
+        passed = reading.map(one -> PassthroughRouters.passingOn(one.tcp()))
                 .map(had -> toPass.stream().collect(Collectors.toMap(name -> name, had::contains)))
                 .orElse(Map.of());
         judge(now, file);

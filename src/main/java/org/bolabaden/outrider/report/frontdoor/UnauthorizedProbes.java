@@ -8,16 +8,18 @@ record UnauthorizedProbes(int count) {
     // Transmission locks after 100 failed logins, and fail2ban bans after five.
     private static final int MAX_IN_DOUBT = 3;
 
-    UnauthorizedProbes after(Way way, OwnVisit visit, VisitAnswer answer) {
-        if (!way.reachesApplication(visit) || way.isFrontPage(visit) || answer.kind() == VisitAnswer.Kind.NOT_SENT) {
+    UnauthorizedProbes after(ProxyRoute way, SiteProbe visit, SiteProbeResult answer) {
+        if (!way.reachesApplication(visit)
+                || way.isFrontPage(visit)
+                || answer.kind() == SiteProbeResult.Kind.NOT_SENT) {
             return this;
         }
-        return answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED && !way.is(Way.Trait.NAMED_PAGE)
+        return answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED && !way.is(ProxyRoute.Trait.NAMED_PAGE)
                 ? new UnauthorizedProbes(count + 1)
                 : NONE;
     }
 
-    boolean allows(Round reason) {
+    boolean allows(ProbeReason reason) {
         return switch (reason) {
             case REST -> count == 0;
             case EXPLAIN, DOUBT, SECOND_OPINION -> count < MAX_IN_DOUBT;

@@ -30,7 +30,7 @@ record WatchedEdge(Endpoint address, Set<String> names) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int HTTPS = 443;
     // The number of names is limited, because each costs a handshake at the start.
-    private static final int MOST_NAMES = 250;
+    private static final int MAX_NAMES = 250;
 
     /**
      * Returns the proxy to watch. It is empty if the settings do not give its address, it has no names, or the
@@ -66,7 +66,7 @@ record WatchedEdge(Endpoint address, Set<String> names) {
                         .stream())
                 .filter(NameSet::isName);
         return Stream.concat(checked, EdgeNames.of(registry).stream().map(HostPattern::sample))
-                .limit(MOST_NAMES)
+                .limit(MAX_NAMES)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -47,7 +47,7 @@ public final class HistoryStage implements Stage {
     // A power cut loses at most this much of the uptime. Writing more often would wear an SD card for nothing.
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
     static final long INCIDENT_BYTES = 2_000_000;
-    private static final int MOST_UNWRITTEN = 5_000;
+    private static final int MAX_UNWRITTEN = 5_000;
     private static final String OPEN = "open.json";
 
     private final Path directory;
@@ -68,7 +68,7 @@ public final class HistoryStage implements Stage {
     private final List<Incident> unwritten = new ArrayList<>();
     private final LastMinute traffic = new LastMinute();
     // The next fields are used only by the thread that writes.
-    private StillOpen written;
+    private SavedOpenIncidents written;
     private Instant uptimeWritten;
     private boolean begun;
     // The last sample, if it had no fault. Only the worker's thread uses this field and the next.
@@ -117,7 +117,7 @@ public final class HistoryStage implements Stage {
         events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
         observations = new KeptObservations(directory, observer);
         uptimes = new Uptimes(new UptimeFiles(directory, damaged));
-        written = StillOpen.read(directory.resolve(OPEN), damaged);
+        written = SavedOpenIncidents.read(directory.resolve(OPEN), damaged);
         uptimeWritten = clock.instant();
         down = new ConcurrentHashMap<>(written.down());
         open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
@@ -216,7 +216,7 @@ public final class HistoryStage implements Stage {
         down.keySet().retainAll(sample.unproven().keySet());
         sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
         unwritten.addAll(open.see(sample.overview().causes(), sample.overview().grace(), now));
-        unwritten.subList(0, Math.max(0, unwritten.size() - MOST_UNWRITTEN)).clear();
+        unwritten.subList(0, Math.max(0, unwritten.size() - MAX_UNWRITTEN)).clear();
     }
 
     private synchronized void countTraffic(Map<String, Traffic> counters, Instant now) {
@@ -226,10 +226,10 @@ public final class HistoryStage implements Stage {
     private void write(Instant now, boolean all) throws IOException {
         DurableDirectory.makePrivate(directory);
         journal.append(unwritten.stream().map(JsonRecords::text).toList());
-        StillOpen still;
+        SavedOpenIncidents still;
         synchronized (this) {
             unwritten.clear();
-            still = new StillOpen(now, open.lasting(), Map.copyOf(down));
+            still = new SavedOpenIncidents(now, open.lasting(), Map.copyOf(down));
         }
         if (still.differsFrom(written) || (all && !still.incidents().isEmpty())) {
             still.write(directory.resolve(OPEN));

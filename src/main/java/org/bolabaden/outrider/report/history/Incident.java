@@ -31,7 +31,7 @@ public record Incident(
         List<String> services)
         implements SkippableRecord {
     private static final int LONGEST_TEXT = 500;
-    private static final int MOST_SERVICES = 200;
+    private static final int MAX_SERVICES = 200;
 
     static Incident of(Cause cause) {
         return new Incident(
@@ -45,7 +45,7 @@ public record Incident(
                 cause.about().node(),
                 Stream.concat(cause.about().service().stream(), cause.down().stream())
                         .distinct()
-                        .limit(MOST_SERVICES)
+                        .limit(MAX_SERVICES)
                         .toList());
     }
 
@@ -74,7 +74,7 @@ public record Incident(
     /** Returns the incident after its cause was seen again. The description changes only if the cause got worse. */
     Incident goesOn(Cause cause) {
         boolean worse = cause.condition().compareTo(condition) < 0
-                || Math.min(cause.down().size(), MOST_SERVICES) > services.size();
+                || Math.min(cause.down().size(), MAX_SERVICES) > services.size();
         return worse ? of(cause.began(began)) : this;
     }
 

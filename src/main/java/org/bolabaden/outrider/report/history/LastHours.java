@@ -46,8 +46,10 @@ final class LastHours {
         return hour <= newest && hour > newest - DAY;
     }
 
-    private Tally at(long hour) {
-        return has(hour) ? new Tally(seen[Math.floorMod(hour, DAY)], down[Math.floorMod(hour, DAY)]) : Tally.NONE;
+    private UptimeTally at(long hour) {
+        return has(hour)
+                ? new UptimeTally(seen[Math.floorMod(hour, DAY)], down[Math.floorMod(hour, DAY)])
+                : UptimeTally.NONE;
     }
 
     private int took(long hour) {
@@ -59,10 +61,10 @@ final class LastHours {
     }
 
     /** Sums the uptime from midnight UTC until that hour. */
-    Tally today(long hour) {
+    UptimeTally today(long hour) {
         return LongStream.rangeClosed(hour - Math.floorMod(hour, DAY), hour)
                 .mapToObj(this::at)
-                .reduce(Tally.NONE, Tally::plus);
+                .reduce(UptimeTally.NONE, UptimeTally::plus);
     }
 
     boolean isOver(long hour) {
@@ -73,11 +75,11 @@ final class LastHours {
     Uptime uptime(long hour, UptimeFiles.Past past) {
         StringBuilder letters = new StringBuilder();
         dayUntil(hour).forEach(each -> letters.append(at(each).letter()));
-        Tally today = today(hour);
+        UptimeTally today = today(hour);
         return new Uptime(
                 dayUntil(hour)
                         .mapToObj(this::at)
-                        .reduce(Tally.NONE, Tally::plus)
+                        .reduce(UptimeTally.NONE, UptimeTally::plus)
                         .percent(),
                 past.month().plus(today).percent(),
                 past.year().plus(today).percent(),

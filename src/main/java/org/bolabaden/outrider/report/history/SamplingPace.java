@@ -8,12 +8,12 @@ final class SamplingPace {
     static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private static final int BACKENDS_PER_INTERVAL = 500;
-    private static final int MOST_INTERVALS = 15;
+    private static final int MAX_INTERVALS = 15;
     // While all is well and no event comes, a sample finds nothing new. So only every fourth is taken, or fewer among
     // many backends. The pause stays below the longest gap that the uptime counts.
     private static final int RESTING_INTERVALS = 4;
     private static final int BACKENDS_PER_RESTING_INTERVAL = 64;
-    private static final int MOST_RESTING_INTERVALS = 3 * RESTING_INTERVALS;
+    private static final int MAX_RESTING_INTERVALS = 3 * RESTING_INTERVALS;
 
     /** What one turn does. */
     enum Step {
@@ -31,7 +31,7 @@ final class SamplingPace {
      * @param quietTurns the turns since the last event, this one included
      */
     static Step whileHealthy(int quietTurns, int backends) {
-        int resting = Math.clamp(backends / BACKENDS_PER_RESTING_INTERVAL, RESTING_INTERVALS, MOST_RESTING_INTERVALS);
+        int resting = Math.clamp(backends / BACKENDS_PER_RESTING_INTERVAL, RESTING_INTERVALS, MAX_RESTING_INTERVALS);
         if (quietTurns <= RESTING_INTERVALS || quietTurns % resting == 0) {
             return Step.SAMPLE;
         }
@@ -40,6 +40,6 @@ final class SamplingPace {
 
     /** Returns the pause after a sample of so many backends. */
     static Duration afterSample(int backends) {
-        return INTERVAL.multipliedBy(Math.clamp(backends / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
+        return INTERVAL.multipliedBy(Math.clamp(backends / BACKENDS_PER_INTERVAL, 1, MAX_INTERVALS));
     }
 }

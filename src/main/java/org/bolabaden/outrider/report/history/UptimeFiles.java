@@ -30,15 +30,15 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 final class UptimeFiles {
     static final int MONTH = 30;
     static final int YEAR = 365;
-    private static final long MOST_BYTES = 40_000_000;
+    private static final long MAX_BYTES = 40_000_000;
     private static final String HOURS = "hours.gz";
 
     private final Path directory;
     private final Consumer<String> damaged;
 
     /** The uptime that the days before today add to the month and to the year. */
-    record Past(Tally month, Tally year) {
-        static final Past NONE = new Past(Tally.NONE, Tally.NONE);
+    record Past(UptimeTally month, UptimeTally year) {
+        static final Past NONE = new Past(UptimeTally.NONE, UptimeTally.NONE);
 
         Past plus(Past other) {
             return new Past(month.plus(other.month), year.plus(other.year));
@@ -64,8 +64,8 @@ final class UptimeFiles {
             boolean recent = ago < MONTH;
             read(ofDay(today - ago), (key, numbers) -> {
                 if (numbers.length == 2 && numbers[1] >= 0 && numbers[1] <= numbers[0]) {
-                    Tally day = new Tally(numbers[0], numbers[1]);
-                    all.merge(key, new Past(recent ? day : Tally.NONE, day), Past::plus);
+                    UptimeTally day = new UptimeTally(numbers[0], numbers[1]);
+                    all.merge(key, new Past(recent ? day : UptimeTally.NONE, day), Past::plus);
                 }
             });
         }
@@ -94,7 +94,7 @@ final class UptimeFiles {
         for (Path file : DirectoryListing.of(directory).reversed()) {
             if (file.getFileName().toString().matches("[0-9-]{10}\\.gz")) {
                 bytes += Files.size(file);
-                if (++days > YEAR || bytes > MOST_BYTES) {
+                if (++days > YEAR || bytes > MAX_BYTES) {
                     Files.delete(file);
                 }
             }

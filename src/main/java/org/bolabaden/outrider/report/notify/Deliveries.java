@@ -177,7 +177,7 @@ final class Deliveries {
             }
         });
         return Stream.concat(all.stream(), clearedUntil.keySet().stream())
-                .limit(ReceiverReport.MOST_PROBLEMS)
+                .limit(ReceiverReport.MAX_PROBLEMS)
                 .toList();
     }
 

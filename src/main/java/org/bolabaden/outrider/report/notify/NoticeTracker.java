@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.observe.Event;
 public final class NoticeTracker {
     // Problems beyond this limit are only counted. A mass failure of 1,000 backends fits, and gives one
     // message of counts and some names.
-    private static final int MOST_PROBLEMS = 10_000;
+    private static final int MAX_PROBLEMS = 10_000;
     // What a node logs of itself while its owner reboots it.
     private static final Set<String> OF_A_REBOOT =
             Set.of("traefik_down", "haproxy_down", "isolated", AlarmType.UNCLEAN_STOP.word());
@@ -288,7 +288,7 @@ public final class NoticeTracker {
         Notice known = notices.get(subject);
         if (known != null) {
             notices.put(subject, known.goesOn(event));
-        } else if (notices.size() < MOST_PROBLEMS) {
+        } else if (notices.size() < MAX_PROBLEMS) {
             notices.put(subject, Notice.open(event, at));
         } else {
             past.miss(1);

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * message of more than 4,096 bytes into an attachment.
  */
 public final class NtfyBody {
-    private static final int MOST_BYTES = 4_096;
+    private static final int MAX_BYTES = 4_096;
     private static final int LONGEST_TITLE = 250;
     private static final int USUAL = 3;
     private static final int HIGH = 4;
@@ -57,9 +57,9 @@ public final class NtfyBody {
     /** Shortens the text until it fits ntfy's limit, which counts bytes; a character takes up to four. */
     private static String text(Message message) {
 
-        int most = MOST_BYTES;
+        int most = MAX_BYTES;
         String text = MessageText.body(message, most);
-        while (text.getBytes(StandardCharsets.UTF_8).length > MOST_BYTES) {
+        while (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             most = most * 9 / 10;
             text = MessageText.body(message, most);
         }

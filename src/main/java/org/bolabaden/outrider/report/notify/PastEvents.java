@@ -16,7 +16,7 @@ final class PastEvents {
     private static final int BRIEF_TIMES_TO_TELL = 3;
     private static final Duration BRIEF_KEPT = Duration.ofHours(1);
     // Events beyond this limit are only counted.
-    private static final int MOST = 200;
+    private static final int MAX = 200;
 
     private final Map<NoticeKey, Counted> news = new LinkedHashMap<>();
     private final Map<NoticeKey, Counted> briefs = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ final class PastEvents {
 
     void addNews(Event event, Instant at) {
         NoticeKey subject = NoticeKey.of(event);
-        if (news.containsKey(subject) || news.size() < MOST) {
+        if (news.containsKey(subject) || news.size() < MAX) {
             news.merge(subject, new Counted(Notice.open(event, at), 1), Counted::again);
         } else {
             missed++;
@@ -52,7 +52,7 @@ final class PastEvents {
 
     void addBrief(NoticeKey subject, Notice over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
-        if (briefs.containsKey(subject) || briefs.size() < MOST) {
+        if (briefs.containsKey(subject) || briefs.size() < MAX) {
             briefs.merge(subject, new Counted(over, 1), Counted::again);
         }
     }

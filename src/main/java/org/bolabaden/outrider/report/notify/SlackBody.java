@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 
 /**
  * Formats a message for a Slack incoming webhook. Slack takes at most 50 blocks, a header of 150 characters and
- * sections of 3,000. Outrider sends a header and at most {@value #MOST_SECTIONS} sections.
+ * sections of 3,000. Outrider sends a header and at most {@value #MAX_SECTIONS} sections.
  */
 public final class SlackBody {
     private static final int LONGEST_HEADER = 150;
     private static final int LONGEST_SECTION = 3_000;
-    private static final int MOST_SECTIONS = 5;
+    private static final int MAX_SECTIONS = 5;
 
     private SlackBody() {}
 
@@ -45,7 +45,7 @@ public final class SlackBody {
         List<String> sections = new ArrayList<>();
         List<String> left = lines;
         while (!left.isEmpty()) {
-            if (sections.size() == MOST_SECTIONS - 1) {
+            if (sections.size() == MAX_SECTIONS - 1) {
                 sections.add(MessageText.fitting(left, LONGEST_SECTION));
                 return sections;
             }

@@ -12,7 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** The JSON that a user's own webhook receives. docs/reference/events.md#the-webhook defines its format. */
 public final class WebhookBody {
-    private static final int MOST_ITEMS = 500;
+    private static final int MAX_ITEMS = 500;
     private static final String ALGORITHM = "HmacSHA256";
 
     private WebhookBody() {}
@@ -29,11 +29,11 @@ public final class WebhookBody {
                 .put("title", MessageText.title(message))
                 .put("open", message.open())
                 .put("missed", message.missed())
-                .put("left_out", Math.max(0, message.items().size() - MOST_ITEMS));
+                .put("left_out", Math.max(0, message.items().size() - MAX_ITEMS));
         message.heldBack().ifPresent(late -> body.put("held_back_s", late.toMillis() / 1e3));
         ArrayNode items = body.putArray("items");
         List<MessageLine> shown =
-                message.items().subList(0, Math.min(MOST_ITEMS, message.items().size()));
+                message.items().subList(0, Math.min(MAX_ITEMS, message.items().size()));
         shown.forEach(item -> write(items.addObject(), item));
         return body.toString();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The verdicts whose traces are not complete yet. The record is immutable and bounded: beyond {@value #MOST}, as when
+ * The verdicts whose traces are not complete yet. The record is immutable and bounded: beyond {@value #MAX}, as when
  * HAProxy is down, the oldest are dropped.
  *
  * @param haproxy whether there is an HAProxy; without one, a trace ends with the plan
@@ -13,7 +13,7 @@ import java.util.List;
  * @param unproven the verdicts in plans that HAProxy is not yet confirmed to follow, the oldest first
  */
 record BackendTraces(boolean haproxy, List<BackendTrace> unplanned, List<BackendTrace> unproven) {
-    static final int MOST = 1_000;
+    static final int MAX = 1_000;
 
     /** Creates the state with no open trace. */
     BackendTraces(boolean haproxy) {
@@ -64,6 +64,6 @@ record BackendTraces(boolean haproxy, List<BackendTrace> unplanned, List<Backend
     private static List<BackendTrace> latest(List<BackendTrace> before, List<BackendTrace> more) {
         List<BackendTrace> all = new ArrayList<>(before);
         all.addAll(more);
-        return List.copyOf(all.subList(Math.max(0, all.size() - MOST), all.size()));
+        return List.copyOf(all.subList(Math.max(0, all.size() - MAX), all.size()));
     }
 }

@@ -30,8 +30,8 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.CheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
 import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
@@ -72,7 +72,7 @@ final class NameFaults {
         return stages.peers().fleet().members().stream()
                 .flatMap(peer ->
                         ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
-                .filter(name -> name.fault().kind().equals(WayEvidence.KIND))
+                .filter(name -> name.fault().kind().equals(RouteEvidence.KIND))
                 .toList();
     }
 
@@ -81,7 +81,7 @@ final class NameFaults {
         return Stream.of(
                         here(stages.frontDoor().lookups().faults().stream()),
                         here(ofOrders()),
-                        reported(kind -> !kind.equals(OwnFaults.UNHEALTHY) && !kind.equals(WayEvidence.KIND)),
+                        reported(kind -> !kind.equals(OwnFaults.UNHEALTHY) && !kind.equals(RouteEvidence.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainImpact;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
@@ -97,7 +97,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
      *     backend, or could move no client
      */
     public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
-        new DrainReach(stages).check(target, request.forced(), unsafe);
+        new DrainCoverage(stages).check(target, request.forced(), unsafe);
         Optional<SiteDrain> site = SiteDrain.of(stages, target, request, unsafe);
         if (request.movesPrimaries()) {
             stages.drains().refuseIfLast(target, request, world());
@@ -112,14 +112,14 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
 
     private DrainImpact.World world() {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Map<BackendId, PassedCopies.Copy> passed =
+        Map<BackendId, PassthroughCopies.Copy> passed =
                 stages.discovery().routing().planned().passedCopies();
-        Set<BackendId> keptOut = new DrainReach(stages).keptOut();
+        Set<BackendId> keptOut = new DrainCoverage(stages).keptOut();
         return new DrainImpact.World(
                 stages.drainable(),
                 id -> {
                     BackendHealth known = health.get(id);
-                    PassedCopies.Copy copy = passed.get(id);
+                    PassthroughCopies.Copy copy = passed.get(id);
                     return (known != null && known.verdict().up() && !keptOut.contains(id))
                             || (copy != null && copy.status() == BackendVerdict.Status.UP);
                 },

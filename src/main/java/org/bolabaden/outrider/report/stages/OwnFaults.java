@@ -24,8 +24,7 @@ final class OwnFaults {
         return Stream.of(
                         StateReader.usesFinders() ? found(stages) : Stream.<NameFault>empty(),
                         unhealthy(stages),
-                        stages.frontDoor().failedContainers().stream()
-                                .map(new LoginRemedies(stages.discovery())::addedTo))
+                        stages.frontDoor().failedContainers().stream().map(new AuthAdvice(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }

@@ -72,7 +72,7 @@ final class StateReader {
         NameFaults names = new NameFaults(stages, plan, health, planned);
         EdgeEvidence edge = new EdgeEvidence(
                 stages.frontDoor().ways().stream()
-                        .map(new LoginRemedies(stages.discovery())::addedTo)
+                        .map(new AuthAdvice(stages.discovery())::addedTo)
                         .toList(),
                 names.seen(),
                 names.failedAtOwners(),
@@ -157,7 +157,7 @@ final class StateReader {
     private Facts.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
         boolean slow = budgets().of(name).speed() == EdgeSpeed.SLOW;
-        String dns = away || stages.health().isolation().isPresent() ? "" : new DnsRemedies(stages, self).of(name);
+        String dns = away || stages.health().isolation().isPresent() ? "" : new DnsAdvice(stages, self).of(name);
         if (name.equals(self)) {
             return new Facts.OfNode(
                     name.value(), Facts.Contact.ANSWERS, now, "", deadProxies, away, Optional.empty(), slow, dns);

@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 public final class PublicListener implements Stage {
     // Connections are limited, so that the public cannot use up the file descriptors that checks need. The oldest one
     // is closed to make room.
-    private static final int MOST_CONNECTIONS = 128;
+    private static final int MAX_CONNECTIONS = 128;
     private static final int IDLE_SECONDS = 10;
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Pattern BADGE = Pattern.compile("/(badge|uptime)/([^/]+)\\.svg");
@@ -86,7 +86,7 @@ public final class PublicListener implements Stage {
 
     private synchronized void admit(HttpConnection connection) {
         connections.add(connection.exceptionHandler(gone -> {}).closeHandler(closed -> forget(connection)));
-        if (connections.size() > MOST_CONNECTIONS) {
+        if (connections.size() > MAX_CONNECTIONS) {
             HttpConnection oldest = connections.iterator().next();
             connections.remove(oldest);
             oldest.close();

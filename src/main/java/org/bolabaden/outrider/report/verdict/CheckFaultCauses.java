@@ -23,7 +23,7 @@ final class CheckFaultCauses {
 
     private CheckFaultCauses() {}
 
-    static List<Cause> of(Facts facts, VerdictWords words, ServiceCauses judged, NameCauses names) {
+    static List<Cause> of(Facts facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
         Map<Place, Victims> found = new LinkedHashMap<>();
         for (OfService service : facts.services()) {
             boolean down = judged.conditions().get(service.name()) == Condition.DOWN
@@ -53,13 +53,13 @@ final class CheckFaultCauses {
         return node + "/" + fault.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Cause cause(VerdictWords words, Place place, List<OfBackend> backends, List<String> down) {
+    private static Cause cause(VerdictPhrases words, Place place, List<OfBackend> backends, List<String> down) {
         return new Cause(
                 CauseKind.CHECK,
                 subject(place.node(), place.fault()),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 place.fault().title(words.node(place.node())),
-                VerdictWords.count(backends.size(), "backend") + ", " + words.affected(down),
+                VerdictPhrases.count(backends.size(), "backend") + ", " + words.affected(down),
                 backends.getFirst().name() + ": " + backends.getFirst().why(),
                 place.fault().next(),
                 backends.stream()

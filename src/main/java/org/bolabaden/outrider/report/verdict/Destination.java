@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedCopies;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -51,8 +51,8 @@ public record Destination(
     }
 
     /** Chooses the copy that serves, or else the first. */
-    public static Destination of(PassedService passed) {
-        Optional<Map.Entry<Backend, PassedCopies.Copy>> chosen = passed.byBackend().entrySet().stream()
+    public static Destination of(PassthroughService passed) {
+        Optional<Map.Entry<Backend, PassthroughCopies.Copy>> chosen = passed.byBackend().entrySet().stream()
                 .min(Comparator.comparing(copy -> !copy.getValue().serves()));
         return new Destination(
                 passed.service(),

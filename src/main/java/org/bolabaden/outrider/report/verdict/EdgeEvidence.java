@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
  * @param labelled the services that come from Outrider's own labels
  */
 public record EdgeEvidence(
-        List<WayEvidence> ways,
+        List<RouteEvidence> ways,
         List<Facts.OfName> faults,
         List<Facts.OfName> ofOwners,
         Set<String> routed,
@@ -24,7 +24,7 @@ public record EdgeEvidence(
         Set<String> labelled) {
 
     /** Returns the evidence of a node that has seen these ways, and nothing else. */
-    public static EdgeEvidence of(List<WayEvidence> ways) {
+    public static EdgeEvidence of(List<RouteEvidence> ways) {
         return new EdgeEvidence(ways, List.of(), List.of(), Set.of(), Map.of(), List.of(), Set.of());
     }
 }

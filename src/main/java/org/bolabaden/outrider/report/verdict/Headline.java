@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.NameList;
 record Headline(Condition condition, String text) {
     static Headline of(
             Facts facts,
-            VerdictWords words,
+            VerdictPhrases words,
             List<Cause> causes,
             Map<String, Condition> services,
             UnverifiedNames unverified) {
@@ -80,7 +80,7 @@ record Headline(Condition condition, String text) {
     }
 
     private static Headline served(
-            VerdictWords words,
+            VerdictPhrases words,
             Map<String, Condition> services,
             List<String> updating,
             UnverifiedNames unverified,
@@ -109,7 +109,7 @@ record Headline(Condition condition, String text) {
         return new Headline(Condition.WELL, trouble ? "All " + words.noun() + "s are up" : "All is well");
     }
 
-    private static String are(VerdictWords words, List<String> services) {
+    private static String are(VerdictPhrases words, List<String> services) {
         return words.services(services) + (services.size() == 1 ? " is" : " are");
     }
 

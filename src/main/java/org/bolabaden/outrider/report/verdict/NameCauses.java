@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
  */
 final class NameCauses {
 
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private final Facts facts;
     private final Map<String, List<OfName>> byService = new HashMap<>();
@@ -167,8 +167,8 @@ final class NameCauses {
 
         Cause cause(ServiceCauses judged, Instant now) {
             List<String> all = List.copyOf(hosts);
-            String named = all.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                    + (all.size() > MOST_NAMED ? " and " + (all.size() - MOST_NAMED) + " more" : "");
+            String named = all.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                    + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
             boolean atThisEdge = fault.step() == VisitorStep.CERTIFICATE || fault.step() == VisitorStep.ROUTER;
             return new Cause(
                     atThisEdge ? CauseKind.FRONT_DOOR : CauseKind.NAME,

@@ -16,23 +16,23 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.WantedName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /** Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not pass. Pure. */
 final class NameEvidence {
 
-    private static final Comparator<WayEvidence> WORST_FIRST = Comparator.comparing(WayEvidence::result);
+    private static final Comparator<RouteEvidence> WORST_FIRST = Comparator.comparing(RouteEvidence::result);
 
     private final NodeState state;
-    private final Map<String, WayEvidence> byName = new LinkedHashMap<>();
+    private final Map<String, RouteEvidence> byName = new LinkedHashMap<>();
 
     NameEvidence(NodeState state, List<Facts.OfService> services) {
         this.state = state;
-        Map<String, List<WayEvidence>> ways =
-                state.edge().ways().stream().collect(Collectors.groupingBy(WayEvidence::name));
+        Map<String, List<RouteEvidence>> ways =
+                state.edge().ways().stream().collect(Collectors.groupingBy(RouteEvidence::name));
         for (Facts.OfService service : services) {
-            WayEvidence own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
+            RouteEvidence own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
             byName.put(
                     service.name(), besideTwins(service, ofOwners(service, own).orElse(own)));
         }
@@ -46,30 +46,30 @@ final class NameEvidence {
     }
 
     /** Returns the deciding evidence for each service, and for each wanted host that has become none. */
-    Map<String, WayEvidence> all() {
+    Map<String, RouteEvidence> all() {
         return byName;
     }
 
     /** A failure on any way counts. Otherwise each host needs one proxy that was seen to serve it. */
-    private static WayEvidence weigh(String name, List<WayEvidence> ways) {
+    private static RouteEvidence weigh(String name, List<RouteEvidence> ways) {
         if (ways.size() < 2) {
             return ways.isEmpty()
-                    ? WayEvidence.of(name, "", Result.PENDING, "no request has been answered yet")
+                    ? RouteEvidence.of(name, "", Result.PENDING, "no request has been answered yet")
                     : ways.getFirst();
         }
-        WayEvidence worst = Collections.min(ways, WORST_FIRST);
+        RouteEvidence worst = Collections.min(ways, WORST_FIRST);
         if (worst.result().fails()) {
             return worst.result() == Result.FAILED && ways.stream().anyMatch(way -> way.result() == Result.ANSWERED)
                     ? worst.with(Result.PARTLY_FAILED, worst.step(), worst.seen(), worst.next())
                     : worst;
         }
-        Map<String, WayEvidence> best = new LinkedHashMap<>();
+        Map<String, RouteEvidence> best = new LinkedHashMap<>();
         ways.forEach(way -> best.merge(way.host(), way, BinaryOperator.maxBy(WORST_FIRST)));
         return Collections.min(best.values(), WORST_FIRST);
     }
 
     /** The container's node sees more of the way than this one, so its words come first. */
-    private Optional<WayEvidence> ofOwners(Facts.OfService service, WayEvidence own) {
+    private Optional<RouteEvidence> ofOwners(Facts.OfService service, RouteEvidence own) {
         if (state.edge().ofOwners().isEmpty()) {
             return Optional.empty();
         }
@@ -85,7 +85,7 @@ final class NameEvidence {
                 : Result.FAILED;
         return failing.stream()
                 .findFirst()
-                .map(first -> new WayEvidence(
+                .map(first -> new RouteEvidence(
                         service.name(),
                         own.host(),
                         result,
@@ -98,7 +98,7 @@ final class NameEvidence {
     }
 
     /** A copy that fails is no outage while another stands by, to which the first visitors' failures will send the rest. */
-    private WayEvidence besideTwins(Facts.OfService service, WayEvidence seen) {
+    private RouteEvidence besideTwins(Facts.OfService service, RouteEvidence seen) {
         if (seen.result() != Result.FAILED
                 || seen.step() != VisitorStep.CONTAINER
                 || seen.metByVisitors()
@@ -122,7 +122,7 @@ final class NameEvidence {
                 && !plan.service().copies().takesTurns();
     }
 
-    private static WayEvidence unplanned(WayEvidence own) {
+    private static RouteEvidence unplanned(RouteEvidence own) {
         return own.result().passes()
                 ? own.with(Result.PENDING, VisitorStep.ROUTER, "HAProxy also uses a server that is not the primary", "")
                 : own;
@@ -140,7 +140,7 @@ final class NameEvidence {
     }
 
     /** Returns nothing for a name that this node need not serve: its node is drained, or keeps it at home. */
-    private Optional<WayEvidence> ofRow(WantedName row, List<WayEvidence> ways) {
+    private Optional<RouteEvidence> ofRow(WantedName row, List<RouteEvidence> ways) {
         NodeName node = row.node().orElseThrow();
         if (state.planned().reason(node).isPresent()
                 || (ways.isEmpty() && row.refusal().isPresent())) {
@@ -149,7 +149,7 @@ final class NameEvidence {
         if (!ways.isEmpty() || node.value().equals(state.self().name())) {
             return Optional.of(weigh(row.host(), ways));
         }
-        return Optional.of(new WayEvidence(
+        return Optional.of(new RouteEvidence(
                 row.host(),
                 row.host(),
                 Result.UNVERIFIED,

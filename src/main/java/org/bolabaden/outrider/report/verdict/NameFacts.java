@@ -13,7 +13,7 @@ import java.util.Set;
  * @param containers the services that come from containers' labels
  */
 record NameFacts(
-        Map<String, WayEvidence> evidence,
+        Map<String, RouteEvidence> evidence,
         Set<String> contradicted,
         Set<String> updating,
         Set<String> drained,

@@ -29,7 +29,7 @@ final class NodeCauses {
 
     private final Facts facts;
     private final NameCauses names;
-    private final VerdictWords words;
+    private final VerdictPhrases words;
     private final ServiceCauses judged;
     private final Map<String, List<OfBackend>> backends = new HashMap<>();
     /** By node, the services that are down and have a backend there. */
@@ -39,7 +39,7 @@ final class NodeCauses {
     private final Set<String> failed = new HashSet<>();
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
-    NodeCauses(Facts facts, VerdictWords words, ServiceCauses judged, NameCauses names) {
+    NodeCauses(Facts facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
         this.names = names;
         this.judged = judged;
         this.facts = facts;
@@ -141,7 +141,7 @@ final class NodeCauses {
                 node.name(),
                 services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 host ? name + " is down" : "all backends on " + name + " are down",
-                VerdictWords.count(own.size(), "backend") + ", " + words.affected(services),
+                VerdictPhrases.count(own.size(), "backend") + ", " + words.affected(services),
                 own.getFirst().name() + ": " + own.getFirst().why(),
                 withDns(
                         node,

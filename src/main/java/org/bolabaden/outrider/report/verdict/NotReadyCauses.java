@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.cause.Condition;
  * planned, or their first check has not ended. Such a cause makes the status {@code degraded}, and is no incident.
  */
 public final class NotReadyCauses {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private NotReadyCauses() {}
 
@@ -41,7 +41,7 @@ public final class NotReadyCauses {
     }
 
     /** Returns a cause for each dead proxy of this node while the node is drained or in a maintenance window. */
-    static List<Cause> ofProxies(Facts facts, VerdictWords words) {
+    static List<Cause> ofProxies(Facts facts, VerdictPhrases words) {
         Facts.OfNode self = facts.self();
         if (!self.planned()) {
             return List.of();
@@ -67,7 +67,7 @@ public final class NotReadyCauses {
      * are being checked, and one for those that are out as planned.
      */
     static List<Cause> ofServices(
-            Facts facts, VerdictWords words, Map<String, Condition> conditions, List<Cause> causes) {
+            Facts facts, VerdictPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
         List<String> updating = UpdateGrace.updating(causes);
         Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
         for (Facts.OfService service : facts.services()) {
@@ -83,9 +83,9 @@ public final class NotReadyCauses {
                 .toList();
     }
 
-    private static Cause unserved(Facts facts, VerdictWords words, Condition condition, List<String> services) {
-        String named = services.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                + (services.size() > MOST_NAMED ? " and " + (services.size() - MOST_NAMED) + " more" : "");
+    private static Cause unserved(Facts facts, VerdictPhrases words, Condition condition, List<String> services) {
+        String named = services.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (services.size() > MAX_NAMED ? " and " + (services.size() - MAX_NAMED) + " more" : "");
         String why = condition == Condition.PLANNED
                 ? "the backends are drained or in a maintenance window"
                 : "this node does not know yet whether the backends are healthy";

@@ -22,17 +22,17 @@ import org.bolabaden.outrider.support.cause.StepFault;
 
 /** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceCauses {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
     private static final Duration FAILOVER = Duration.ofSeconds(2);
 
     private final Facts facts;
-    private final VerdictWords words;
+    private final VerdictPhrases words;
     private final NameCauses names;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
     /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
-    ServiceCauses(Facts facts, VerdictWords words, NameCauses names) {
+    ServiceCauses(Facts facts, VerdictPhrases words, NameCauses names) {
         this.names = names;
         this.facts = facts;
         this.words = words;
@@ -130,7 +130,7 @@ final class ServiceCauses {
                 Condition.DOWN,
                 service.name() + " is down",
                 effect + (others.isEmpty() ? "" : ", and with it " + words.services(others)),
-                all.stream().limit(MOST_NAMED).map(this::why).collect(Collectors.joining("; ")),
+                all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
                 all.stream()
                         .flatMap(backend -> names.ofContainer(backend).stream())
                         .map(StepFault::next)

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -71,7 +71,7 @@ record ServiceFacts(NodeState state) {
                 || backend.isPaused();
     }
 
-    private Facts.OfService passed(PassedService passed) {
+    private Facts.OfService passed(PassthroughService passed) {
         List<Facts.OfBackend> backends = passed.byBackend().entrySet().stream()
                 .map(one -> new Facts.OfBackend(
                         one.getKey().id().endpoint().toString(),

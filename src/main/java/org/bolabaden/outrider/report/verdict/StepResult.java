@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.verdict;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
 import org.bolabaden.outrider.support.cause.VisitorStep;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The result of one step on a visitor's way to a name. This is public API: change it only on purpose.
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.Worded;
 public record StepResult(VisitorStep step, Result result, String text, Optional<String> next) {
 
     /** How a step has ended. */
-    public enum Result implements Worded {
+    public enum Result implements LowerCaseEnum {
         PASSED,
         FAILED,
         /** This node cannot tell, often because an earlier step fails. */
@@ -25,7 +25,7 @@ public record StepResult(VisitorStep step, Result result, String text, Optional<
         @JsonValue
         @Override
         public String word() {
-            return Worded.super.word();
+            return LowerCaseEnum.super.word();
         }
     }
 

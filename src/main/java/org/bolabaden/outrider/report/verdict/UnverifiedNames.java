@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.verdict.WayEvidence.Result;
+import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Words the names that lack the evidence to be called well. That is no alarm. Pure. */
-record UnverifiedNames(List<WayEvidence> lacking, VerdictWords words) {
-    private static final int MOST_NAMED = 3;
-    private static final int MOST_NOTES = 5;
+record UnverifiedNames(List<RouteEvidence> lacking, VerdictPhrases words) {
+    private static final int MAX_NAMED = 3;
+    private static final int MAX_NOTES = 5;
 
     List<String> names() {
-        return lacking.stream().map(WayEvidence::name).toList();
+        return lacking.stream().map(RouteEvidence::name).toList();
     }
 
     /** Returns the names whose answer is awaited. */
     Set<String> pending() {
         return lacking.stream()
                 .filter(way -> way.result() == Result.PENDING)
-                .map(WayEvidence::name)
+                .map(RouteEvidence::name)
                 .collect(Collectors.toSet());
     }
 
@@ -40,18 +40,18 @@ record UnverifiedNames(List<WayEvidence> lacking, VerdictWords words) {
     List<Cause> notes(Predicate<String> withoutFault, Instant now) {
         return lacking.stream()
                 .filter(way -> way.result() == Result.UNVERIFIED && withoutFault.test(way.name()))
-                .collect(Collectors.groupingBy(WayEvidence::account, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(RouteEvidence::account, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .limit(MOST_NOTES)
+                .limit(MAX_NOTES)
                 .map(alike -> note(alike, now))
                 .toList();
     }
 
-    private Cause note(List<WayEvidence> alike, Instant now) {
-        WayEvidence first = alike.getFirst();
-        List<String> names = alike.stream().map(WayEvidence::name).toList();
-        String named = names.size() == 1 || names.size() > MOST_NAMED ? "" : String.join(", ", names);
+    private Cause note(List<RouteEvidence> alike, Instant now) {
+        RouteEvidence first = alike.getFirst();
+        List<String> names = alike.stream().map(RouteEvidence::name).toList();
+        String named = names.size() == 1 || names.size() > MAX_NAMED ? "" : String.join(", ", names);
         return new Cause(
                 CauseKind.UNVERIFIED,
                 first.name(),

@@ -110,6 +110,6 @@ public record Updates(Map<String, Update> running, Map<String, Instant> down) {
         return verdict.causes().stream()
                 .anyMatch(cause -> cause.kind() == CauseKind.UPDATING
                         && cause.subject().equals(name)
-                        && WayEvidence.tellsOfOwnError(cause.why()));
+                        && RouteEvidence.tellsOfOwnError(cause.why()));
     }
 }

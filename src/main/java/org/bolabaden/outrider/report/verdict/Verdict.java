@@ -40,12 +40,12 @@ public record Verdict(
     /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
     public static Verdict of(NodeState state, Set<String> updating) {
         StateFacts facts = new StateFacts(state);
-        return new NodeJudge(facts.facts(), facts.names(updating)).verdict();
+        return new NodeEvaluator(facts.facts(), facts.names(updating)).verdict();
     }
 
     /** Returns the verdict by the checks and findings alone, in a time proportional to the number of backends. */
     public static Verdict of(Facts facts) {
-        return new NodeJudge(facts, NameFacts.NONE).verdict();
+        return new NodeEvaluator(facts, NameFacts.NONE).verdict();
     }
 
     /**

@@ -20,7 +20,7 @@ public final class VisitorSteps {
     private static final String NOT_REACHED = "no request gets this far";
 
     private final NodeState state;
-    private final Optional<WayEvidence> way;
+    private final Optional<RouteEvidence> way;
     private final String host;
     private final Optional<Destination> destination;
     private final List<Facts.OfName> faults;
@@ -87,10 +87,10 @@ public final class VisitorSteps {
 
     /** Returns the command that shows the text of the bad answer that this node's own request has got. */
     public Optional<String> curl() {
-        return way.map(WayEvidence::curl).filter(command -> !command.isEmpty());
+        return way.map(RouteEvidence::curl).filter(command -> !command.isEmpty());
     }
 
-    private Optional<WayEvidence> failedVisit() {
+    private Optional<RouteEvidence> failedVisit() {
         return way.filter(seen -> verdict.causes().stream()
                 .anyMatch(cause -> (cause.kind() == CauseKind.VISIT || cause.kind() == CauseKind.FAILING)
                         && cause.subject().equals(seen.name())));
@@ -184,7 +184,7 @@ public final class VisitorSteps {
         if (to.isPassed() || state.edge().routed().contains(to.service().name().value())) {
             return StepResult.passed(VisitorStep.ROUTER, "Traefik on " + self + " takes the request");
         }
-        if (way.filter(seen -> seen.result().passes() || seen.result() == WayEvidence.Result.ERRORS)
+        if (way.filter(seen -> seen.result().passes() || seen.result() == RouteEvidence.Result.ERRORS)
                 .isPresent()) {
             return StepResult.passed(VisitorStep.ROUTER, "the proxy on " + self + " takes the request");
         }

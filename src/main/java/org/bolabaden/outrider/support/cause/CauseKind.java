@@ -3,10 +3,10 @@ package org.bolabaden.outrider.support.cause;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Set;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The kinds of cause. Their words are public: the API, the history, metrics and webhooks have them. */
-public enum CauseKind implements Worded {
+public enum CauseKind implements LowerCaseEnum {
     // Nodes
     /** A host is down, or all its backends are. */
     NODE,
@@ -189,13 +189,13 @@ public enum CauseKind implements Worded {
     /** Returns the kind with that word, or {@link #OTHER}. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static CauseKind of(String word) {
-        return Worded.of(values(), word).orElse(OTHER);
+        return LowerCaseEnum.of(values(), word).orElse(OTHER);
     }
 
     @JsonValue
     @Override
     public String word() {
-        return Worded.super.word();
+        return LowerCaseEnum.super.word();
     }
 
     /** Returns true if the status is {@code degraded} although no service is down. Scripts depend on which kinds do that. */

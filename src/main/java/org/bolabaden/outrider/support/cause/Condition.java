@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.support.cause;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The condition of a service, a node or the whole, from the worst to the best. */
-public enum Condition implements Worded {
+public enum Condition implements LowerCaseEnum {
     /** Visitors are not served. */
     DOWN("✕"),
     /** Visitors are served, but an operator should look at a fault. */
@@ -29,7 +29,7 @@ public enum Condition implements Worded {
     @JsonValue
     @Override
     public String word() {
-        return Worded.super.word();
+        return LowerCaseEnum.super.word();
     }
 
     public boolean isBad() {

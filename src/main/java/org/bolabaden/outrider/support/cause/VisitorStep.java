@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.support.cause;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The steps that a visitor's request takes, in their order. The cause for a name is the first step that fails. */
-public enum VisitorStep implements Worded {
+public enum VisitorStep implements LowerCaseEnum {
     /** The name leads to an address. */
     DNS,
     /** The proxy shows a certificate that browsers accept. */
@@ -21,6 +21,6 @@ public enum VisitorStep implements Worded {
     @JsonValue
     @Override
     public String word() {
-        return Worded.super.word();
+        return LowerCaseEnum.super.word();
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
  * {@code notes}.
  */
 public final class JsonKeys {
-    private static final int MOST = 5;
+    private static final int MAX = 5;
 
     private JsonKeys() {}
 
@@ -20,7 +20,7 @@ public final class JsonKeys {
         return object.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(key -> !known.contains(key) && !key.equals("notes"))
-                .limit(MOST)
+                .limit(MAX)
                 .map(key -> key.matches("[A-Za-z0-9_.-]{1,64}") ? key : "?")
                 .toList();
     }

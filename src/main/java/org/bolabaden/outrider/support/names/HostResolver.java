@@ -38,7 +38,7 @@ public final class HostResolver {
     private static final Duration FRESH = Duration.ofSeconds(30);
     // A failed lookup is retried soon, since a container may be starting or a name server coming back.
     private static final Duration AGAIN = Duration.ofSeconds(2);
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
     private static final int THREADS = 4;
 
     private final WorkerExecutor workers;
@@ -179,7 +179,7 @@ public final class HostResolver {
         if (before != null) {
             return before;
         }
-        if (known.size() >= MOST) {
+        if (known.size() >= MAX) {
             known.clear();
             lastGood.clear();
         }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  */
 final class InternationalName {
     private static final int BASE = 36;
-    private static final int LEAST = 1;
-    private static final int MOST = 26;
+    private static final int MIN = 1;
+    private static final int MAX = 26;
     private static final int SKEW = 38;
     private static final int DAMP = 700;
     private static final int FIRST_BIAS = 72;
@@ -85,7 +85,7 @@ final class InternationalName {
     private static void append(StringBuilder out, int delta, int bias) {
         int rest = delta;
         for (int k = BASE; ; k += BASE) {
-            int threshold = Math.clamp(k - bias, LEAST, MOST);
+            int threshold = Math.clamp(k - bias, MIN, MAX);
             if (rest < threshold) {
                 out.append(digit(rest));
                 return;
@@ -103,10 +103,10 @@ final class InternationalName {
         int rest = first ? delta / DAMP : delta / 2;
         rest += rest / length;
         int k = 0;
-        while (rest > (BASE - LEAST) * MOST / 2) {
-            rest /= BASE - LEAST;
+        while (rest > (BASE - MIN) * MAX / 2) {
+            rest /= BASE - MIN;
             k += BASE;
         }
-        return k + (BASE - LEAST + 1) * rest / (rest + SKEW);
+        return k + (BASE - MIN + 1) * rest / (rest + SKEW);
     }
 }

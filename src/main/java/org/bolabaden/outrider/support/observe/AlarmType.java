@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.support.observe;
 
 /** What a message reports beside the events of the log. A receiver selects these by their words, as it selects events. */
-public enum AlarmType implements Worded {
+public enum AlarmType implements LowerCaseEnum {
     /** A node, its proxy or its Outrider is down. */
     NODE_DOWN,
     /** A site or another service is down. */

@@ -44,7 +44,7 @@ public record Event(
     }
 
     /** The severity of an event. */
-    public enum Level implements Worded {
+    public enum Level implements LowerCaseEnum {
         INFO,
         WARN,
         ERROR

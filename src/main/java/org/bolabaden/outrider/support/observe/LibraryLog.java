@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class LibraryLog extends Handler {
     private static final String OURS = "org.bolabaden.outrider.";
     private static final Duration PAUSE = Duration.ofMinutes(1);
-    private static final int MOST_SOURCES = 32;
+    private static final int MAX_SOURCES = 32;
     private static final String OTHERS = "other libraries";
-    private static final int MOST_CAUSES = 3;
-    private static final int MOST_FRAMES = 6;
+    private static final int MAX_CAUSES = 3;
+    private static final int MAX_FRAMES = 6;
 
     private final EventSink events;
     private final Duration pause;
@@ -83,7 +83,7 @@ public final class LibraryLog extends Handler {
     private void report(String from, String what) {
         String source;
         synchronized (quiet) {
-            source = quiet.containsKey(from) || quiet.size() < MOST_SOURCES ? from : OTHERS;
+            source = quiet.containsKey(from) || quiet.size() < MAX_SOURCES ? from : OTHERS;
             if (quiet.computeIfPresent(source, (known, count) -> count + 1) != null) {
                 return;
             }
@@ -119,7 +119,7 @@ public final class LibraryLog extends Handler {
     /** Describes an exception and its causes by type and code location, without their messages. */
     private static String trace(@Nullable Throwable thrown) {
         List<String> causes = new ArrayList<>();
-        for (Throwable cause = thrown; cause != null && causes.size() < MOST_CAUSES; cause = cause.getCause()) {
+        for (Throwable cause = thrown; cause != null && causes.size() < MAX_CAUSES; cause = cause.getCause()) {
             causes.add(cause.getClass().getName() + " at " + places(cause.getStackTrace()));
         }
         return causes.isEmpty() ? "" : "; " + String.join("; caused by ", causes);
@@ -127,7 +127,7 @@ public final class LibraryLog extends Handler {
 
     private static String places(StackTraceElement[] frames) {
         return Arrays.stream(frames)
-                .limit(MOST_FRAMES)
+                .limit(MAX_FRAMES)
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
                 .collect(Collectors.joining(" < "));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Words a list of names for a title. */
 public final class NameList {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private NameList() {}
 
@@ -13,9 +13,9 @@ public final class NameList {
         if (names.size() <= 1) {
             return String.join("", names);
         }
-        int named = Math.min(MOST_NAMED, names.size() - 1);
+        int named = Math.min(MAX_NAMED, names.size() - 1);
         return String.join(", ", names.subList(0, named)) + " and "
-                + (names.size() > MOST_NAMED ? names.size() - MOST_NAMED + " more" : names.getLast());
+                + (names.size() > MAX_NAMED ? names.size() - MAX_NAMED + " more" : names.getLast());
     }
 
     /** Returns the names followed by {@code is} or {@code are}. */

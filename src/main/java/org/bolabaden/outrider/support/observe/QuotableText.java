@@ -27,9 +27,9 @@ public final class QuotableText {
     // text may be a passphrase.
     private static final int LONGEST_WITH_SPACE = 12;
     private static final int LONGEST_KEY = 32;
-    private static final int MOST_DIGITS = 12;
-    private static final int MOST_MIXED = 3;
-    private static final int MOST_CONSONANTS = 5;
+    private static final int MAX_DIGITS = 12;
+    private static final int MAX_MIXED = 3;
+    private static final int MAX_CONSONANTS = 5;
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}(?:\\.[0-9]{1,3}){3}(?:[:/][0-9]{1,5})?"
             + "|\\[?[0-9A-Fa-f]{0,4}(?::[0-9A-Fa-f]{0,4}){2,7}]?(?::[0-9]{1,5})?");
@@ -132,7 +132,7 @@ public final class QuotableText {
                 }
             }
         }
-        return digits <= MOST_DIGITS && mixed + odd <= MOST_MIXED && odd <= 1;
+        return digits <= MAX_DIGITS && mixed + odd <= MAX_MIXED && odd <= 1;
     }
 
     private static boolean isWord(String letters) {
@@ -148,7 +148,7 @@ public final class QuotableText {
             char c = letters.charAt(at);
             boolean consonant = c < 0x80 && "aeiouyAEIOUY".indexOf(c) < 0;
             consonants = consonant ? consonants + 1 : 0;
-            if (consonants > MOST_CONSONANTS) {
+            if (consonants > MAX_CONSONANTS) {
                 return false;
             }
         }

@@ -39,7 +39,7 @@ public final class SecretsInUse {
     private static final int SHORTEST = 4;
     private static final int LONGEST = 1_024;
     // The number of secrets kept, enough for a password that changes daily for three months.
-    private static final int MOST = 100;
+    private static final int MAX = 100;
     private static final int LONGEST_WORD = 16;
     private static final int MARKS = 1 << 16;
     private static final Set<String> OWN_WORDS = Set.of("password", "outrider", "sentinel", "services", "registry");
@@ -61,7 +61,7 @@ public final class SecretsInUse {
         }
         synchronized (this) {
             Map<String, Set<String>> next = new LinkedHashMap<>(known.secrets());
-            if (next.size() >= MOST) {
+            if (next.size() >= MAX) {
                 next.remove(next.keySet().iterator().next());
             }
             Set<String> forms = new HashSet<>();

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
  * before its pause is over.
  *
- * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by a {@link Rest}, which ends when a
+ * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff}, which ends when a
  * {@link Published} input changes. A change never shortens the pause itself, so a stream of changes causes no further turns.
  */
 public final class Worker implements AutoCloseable {
@@ -59,7 +59,7 @@ public final class Worker implements AutoCloseable {
             Duration patience,
             Turn turn,
             Consumer<Throwable> fault) {
-        this(name, longestTurn, afterFault, patience, turn, fault, Rest::after);
+        this(name, longestTurn, afterFault, patience, turn, fault, IdleBackoff::after);
     }
 
     Worker(

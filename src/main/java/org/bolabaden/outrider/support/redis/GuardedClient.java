@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.internals.FilteringVertx;
 final class GuardedClient {
     // The most commands that may await an answer on one connection; the Vert.x client reserves a slot for each. A
     // Sentinel gets a few commands for each of its masters at once.
-    private static final int MOST_OPEN_QUESTIONS = 4096;
+    private static final int MAX_OPEN_QUESTIONS = 4096;
     private static final int NEVER = -1;
 
     private GuardedClient() {}
@@ -34,7 +34,7 @@ final class GuardedClient {
                 // Without negotiation the client greets with PING and keeps to RESP2. After HELLO it hangs on an
                 // unexpected error.
                 .setProtocolNegotiation(false)
-                .setMaxWaitingHandlers(MOST_OPEN_QUESTIONS)
+                .setMaxWaitingHandlers(MAX_OPEN_QUESTIONS)
                 .setMaxPoolSize(1)
                 .setPoolCleanerInterval(NEVER)
                 .setPoolRecycleTimeout(NEVER);

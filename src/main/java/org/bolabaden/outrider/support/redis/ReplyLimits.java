@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 final class ReplyLimits {
     private static final int LONGEST_LINE = 64 * 1024;
     // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
-    private static final int MOST_VALUES = 20_000;
+    private static final int MAX_VALUES = 20_000;
     private static final int DEEPEST = 4;
 
     private final int largest;
@@ -38,7 +38,7 @@ final class ReplyLimits {
         Bytes bytes =
                 new Bytes(received.array(), received.arrayOffset() + received.readerIndex(), received.readableBytes());
         while (checked < bytes.length() && checkValue(bytes)) {
-            require(checked <= largest && ++values <= MOST_VALUES);
+            require(checked <= largest && ++values <= MAX_VALUES);
             if (depth == 0) {
                 int length = checked;
                 checked = searched = values = 0;
@@ -70,7 +70,7 @@ final class ReplyLimits {
         }
         checked = next;
         if (type == '*' && number > 0) {
-            require(number <= MOST_VALUES && depth < DEEPEST);
+            require(number <= MAX_VALUES && depth < DEEPEST);
             lacking[depth++] = (int) number;
         } else {
             closeLists();

@@ -19,7 +19,7 @@ final class Subscription {
     private static final Set<String> MESSAGES = Set.of("message", "pmessage");
     // The most Pub/Sub messages that a server may send in a second. A hundred masters that fail over at once cause some
     // two thousand.
-    private static final int MOST_MESSAGES = 10_000;
+    private static final int MAX_MESSAGES = 10_000;
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final Vertx vertx;
@@ -67,8 +67,8 @@ final class Subscription {
         if (counted == 0) {
             vertx.setTimer(SECOND.toMillis(), fired -> counted = 0);
         }
-        if (++counted > MOST_MESSAGES) {
-            throw new RedisProtocolException("it publishes more than " + MOST_MESSAGES + " messages a second");
+        if (++counted > MAX_MESSAGES) {
+            throw new RedisProtocolException("it publishes more than " + MAX_MESSAGES + " messages a second");
         }
     }
 }

@@ -41,7 +41,7 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class HostRoots extends X509ExtendedTrustManager {
     // Bounds the cache, since a server chooses the names in its chain.
-    private static final int MOST_CHAINS = 64;
+    private static final int MAX_CHAINS = 64;
 
     // The native executable makes this instance while it is built, so it must hold nothing of the host until it is
     // used.
@@ -134,7 +134,7 @@ public final class HostRoots extends X509ExtendedTrustManager {
                 || !known.stamps().equals(stamps)
                 || known.unreadable().stream().anyMatch(Files::isReadable)) {
             known = new Loaded(stamps, files.unreadable(), load(files, names));
-            if (loaded.size() >= MOST_CHAINS) {
+            if (loaded.size() >= MAX_CHAINS) {
                 loaded.clear();
             }
             loaded.put(names, known);

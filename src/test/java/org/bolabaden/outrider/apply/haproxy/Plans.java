@@ -22,9 +22,9 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.WeightShare;
-import org.bolabaden.outrider.plan.Handling;
-import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerHandling;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -85,7 +85,7 @@ public final class Plans {
                         Optional.empty(),
                         ServerRule.WEIGHTS,
                         "test",
-                        Handling.PLAIN,
+                        ServerHandling.PLAIN,
                         Optional.of(new WeightShare(new Percent(percent), "slow"))));
         return this;
     }
@@ -99,7 +99,7 @@ public final class Plans {
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        Handling.of(Order.SERVE_AS_IF_UP)));
+                        ServerHandling.of(Order.SERVE_AS_IF_UP)));
         return this;
     }
 
@@ -112,7 +112,7 @@ public final class Plans {
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        new Handling(Order.AWAIT_CHECK, true, false, false)));
+                        new ServerHandling(Order.AWAIT_CHECK, true, false, false)));
         return this;
     }
 

@@ -32,10 +32,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.Handling;
-import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PoolOptions;
+import org.bolabaden.outrider.plan.ServerHandling;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -216,7 +216,7 @@ public final class Renderings {
                 ServerPlan.Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                new Handling(
+                new ServerHandling(
                         !ready && held.test(backend) ? Order.RESERVE : Order.APPLY,
                         false,
                         passedOver.test(backend),

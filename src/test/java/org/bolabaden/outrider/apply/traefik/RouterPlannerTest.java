@@ -40,7 +40,13 @@ class RouterPlannerTest {
                 List.of(service.build()),
                 NodeSettings.Traefik.DEFAULT,
                 new ForeignConfiguration(
-                        Optional.empty(), Optional.empty(), List.of(others), KINDS, true, Entrances.UNKNOWN, Set.of()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(others),
+                        KINDS,
+                        true,
+                        EntryPointDefaults.UNKNOWN,
+                        Set.of()),
                 before);
     }
 

@@ -32,7 +32,7 @@ final class DescribedTraefik {
         inspected.withObject("/NetworkSettings/Networks/stack_default").put("Gateway", "10.70.0.1");
         image("traefik:v3.7.20").network("stack_default");
         label("com.docker.compose.project", "stack").label("com.docker.compose.service", "proxy");
-        label(LacksText.COMPOSE_FILES, "/srv/stack/compose.yaml");
+        label(RequiredChangesText.COMPOSE_FILES, "/srv/stack/compose.yaml");
     }
 
     DescribedTraefik named(String name) {

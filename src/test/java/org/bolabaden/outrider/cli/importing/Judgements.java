@@ -16,7 +16,7 @@ final class Judgements {
     /** The seed of the first set-up; the others follow. */
     static final long SEED = Long.getLong("outrider.import.seed", 1);
 
-    private static final int MOST_SHOWN = 3;
+    private static final int MAX_SHOWN = 3;
 
     private final Map<Judgement, Integer> counts = new EnumMap<>(Judgement.class);
     private final Map<String, String> faults = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ final class Judgements {
 
     void assertNoFault() {
         assertThat(faults.entrySet().stream()
-                        .limit(MOST_SHOWN)
+                        .limit(MAX_SHOWN)
                         .map(fault -> fault.getValue() + "\n" + fault.getKey())
                         .collect(Collectors.joining("\n\n")))
                 .as("%d set-ups with faults; %s", faults.size(), this)

@@ -38,10 +38,10 @@ class CommitFilesTest {
 
     @Test
     void tooMuchIsNoRegistry() {
-        assertThat(CommitFiles.of(file("big", CommitFiles.MOST_BYTES + 1)).fault())
+        assertThat(CommitFiles.of(file("big", CommitFiles.MAX_BYTES + 1)).fault())
                 .isPresent();
-        assertThat(CommitFiles.of(file("fits", CommitFiles.MOST_BYTES)).fault()).isEmpty();
-        String many = IntStream.rangeClosed(0, CommitFiles.MOST_FILES)
+        assertThat(CommitFiles.of(file("fits", CommitFiles.MAX_BYTES)).fault()).isEmpty();
+        String many = IntStream.rangeClosed(0, CommitFiles.MAX_FILES)
                 .mapToObj(i -> file("f" + i, 1))
                 .collect(Collectors.joining());
         assertThat(CommitFiles.of(many).fault()).isPresent();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
@@ -135,7 +135,7 @@ public final class DiscoveredServices {
 
     private RouteVariant variant(EdgeScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
-        AddressTerms terms = new AddressTerms(allowed, ownerOnly, false);
+        ClientAddressNeeds terms = new ClientAddressNeeds(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
         backends.stream()
                 .filter(backend -> !backend.local())
@@ -171,7 +171,7 @@ public final class DiscoveredServices {
                                 name,
                                 host,
                                 Optional.of(path),
-                                new AddressTerms(allowed, ownerOnly, false),
+                                new ClientAddressNeeds(allowed, ownerOnly, false),
                                 false,
                                 false,
                                 Optional.empty(),

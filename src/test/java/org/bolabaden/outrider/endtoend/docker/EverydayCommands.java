@@ -35,7 +35,7 @@ class EverydayCommands {
 
     private static final int RUNS = Integer.getInteger("outrider.everyday.runs", 5);
     private static final String CHOSEN = System.getProperty("outrider.everyday.commands", "");
-    private static final int MOST_LOST_HERE = 3;
+    private static final int MAX_LOST_HERE = 3;
     private static final Duration FOR_A_LATE_MESSAGE = Duration.ofSeconds(20);
     private static final String RECEIVER = """
             import http.server
@@ -91,7 +91,7 @@ class EverydayCommands {
             for (ComposeSite site : twins) {
                 softly.assertThat(each(site, run -> lostHere(site, run)))
                         .as("%s at its node", site.host())
-                        .allMatch(lost -> lost <= MOST_LOST_HERE);
+                        .allMatch(lost -> lost <= MAX_LOST_HERE);
                 softly.assertThat(each(site, run -> lostElsewhere(site, run)))
                         .as("%s at the others", site.host())
                         .containsOnly(0L);
@@ -121,7 +121,7 @@ class EverydayCommands {
         for (int run = 0; run < all.size(); run++) {
             for (int node = 0; node < site.nodes().size(); node++) {
                 List<String> lost = all.get(run).losses(site.doors().get(node));
-                if (lost.size() > (node == 0 ? MOST_LOST_HERE : 0)) {
+                if (lost.size() > (node == 0 ? MAX_LOST_HERE : 0)) {
                     System.out.printf(
                             "missed: run %d of %s lost %d at %s%n",
                             run + 1, site.host(), lost.size(), site.nodes().get(node));

@@ -9,7 +9,7 @@ import javax.net.ssl.X509TrustManager;
 /** Strangers who arrive at a steady pace, whatever became of those before them. They trust the fleet's authority alone. */
 public final class Crowd implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final int MOST_REQUESTS = 50_000;
+    private static final int MAX_REQUESTS = 50_000;
 
     private final List<Seen> seen = new ArrayList<>();
     private volatile boolean stopped;
@@ -26,7 +26,7 @@ public final class Crowd implements AutoCloseable {
         Visitor visitor = fleet.newVisitor(Source.STRANGER);
         X509TrustManager trust = fleet.trust();
         Thread.startVirtualThread(() -> {
-            for (int sent = 0; !stopped && sent < MOST_REQUESTS; sent++) {
+            for (int sent = 0; !stopped && sent < MAX_REQUESTS; sent++) {
                 Visit visit = Visit.of(urls[sent % urls.length]);
                 long asked = System.nanoTime();
                 Thread.startVirtualThread(

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Visitors that each send five requests a second, for two minutes at the most, and note when each was answered. */
 public final class KnownLoad implements AutoCloseable {
     private static final long PACE = Duration.ofMillis(200).toNanos();
-    private static final int MOST = 600;
+    private static final int MAX = 600;
 
     private final Fleet fleet;
     private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
@@ -30,7 +30,7 @@ public final class KnownLoad implements AutoCloseable {
             Visitor visitor = fleet.newVisitor(source);
             visitors.execute(() -> {
                 long first = System.nanoTime();
-                for (int sent = 0; sent < MOST && !stopped; sent++) {
+                for (int sent = 0; sent < MAX && !stopped; sent++) {
                     LockSupport.parkNanos(first + sent * PACE - System.nanoTime());
                     long began = System.nanoTime();
                     if (visitor.ask(node, visit).status() != 0) {

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Strangers who ask again and again while a test changes the fleet. Each request has a new connection, and none is repeated. */
 public final class SteadyVisitors implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(50);
-    private static final int MOST_REQUESTS_EACH = 5_000;
+    private static final int MAX_REQUESTS_EACH = 5_000;
 
     private final Fleet fleet;
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
@@ -32,7 +32,7 @@ public final class SteadyVisitors implements AutoCloseable {
         AtomicInteger done = new AtomicInteger();
         Visitor visitor = fleet.newVisitor(Source.STRANGER);
         Thread thread = Thread.startVirtualThread(() -> {
-            while (!stopped && done.get() * urls.length < MOST_REQUESTS_EACH) {
+            while (!stopped && done.get() * urls.length < MAX_REQUESTS_EACH) {
                 for (String url : urls) {
                     Answer answer = visitor.ask(node, url);
                     answers.add(

@@ -37,11 +37,12 @@ class RequestRoutersAtHomeTest {
     private List<LocalOnlyRouter> home = List.of();
 
     private String explain(String request, Report... reports) throws ConfigurationException {
-        return new RequestRouters(SharedServicesFixture.state(directory, "", reports), home, AskedRequest.of(request))
+        return new RequestRouters(
+                        SharedServicesFixture.state(directory, "", reports), home, ExplainedRequest.of(request))
                 .taker()
                 .map(taker -> switch (taker) {
-                    case RequestTaker.OfService service -> service.name().value();
-                    case RequestTaker.OtherRouter router -> router.told();
+                    case RequestDestination.OfService service -> service.name().value();
+                    case RequestDestination.OtherRouter router -> router.told();
                 })
                 .orElse(NO_ROUTER);
     }

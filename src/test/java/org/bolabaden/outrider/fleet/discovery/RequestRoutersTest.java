@@ -67,12 +67,14 @@ class RequestRoutersTest {
             """)
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
             throws Exception {
-        Optional<RequestTaker> taker =
-                new RequestRouters(state(directory, OFFERS), List.of(), AskedRequest.of(asked)).taker();
+        Optional<RequestDestination> taker =
+                new RequestRouters(state(directory, OFFERS), List.of(), ExplainedRequest.of(asked)).taker();
 
-        switch (taker.orElse(new RequestTaker.OtherRouter("nothing"))) {
-            case RequestTaker.OfService service -> assertThat(service.name()).hasToString(named);
-            case RequestTaker.OtherRouter router -> assertThat(router.told()).startsWith(named);
+        switch (taker.orElse(new RequestDestination.OtherRouter("nothing"))) {
+            case RequestDestination.OfService service ->
+                assertThat(service.name()).hasToString(named);
+            case RequestDestination.OtherRouter router ->
+                assertThat(router.told()).startsWith(named);
         }
     }
 
@@ -89,8 +91,8 @@ class RequestRoutersTest {
                 Optional.empty());
         DiscoveredState state = state(directory, Map.of(HERE, redirecting));
 
-        assertThat(new RequestRouters(state, List.of(), AskedRequest.of(SHOP + "/")).taker())
-                .hasValue(new RequestTaker.OfService(new ServiceName(SHOP)));
+        assertThat(new RequestRouters(state, List.of(), ExplainedRequest.of(SHOP + "/")).taker())
+                .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
     }
 
     private static DiscoveredState state(Path directory, Map<NodeName, NodeOffers> offers) throws Exception {

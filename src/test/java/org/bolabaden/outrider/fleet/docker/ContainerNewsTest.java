@@ -39,7 +39,7 @@ class ContainerNewsTest {
     })
     void onlyAnOrderlyStopIsAnUpdateAndOnlyARemovalAtOnceKeepsACrash(String story, UpdateStep step, boolean crash)
             throws IOException {
-        OrderlyUpdates updates = new OrderlyUpdates();
+        GracefulUpdates updates = new GracefulUpdates();
         RemovedCrashes crashes = new RemovedCrashes();
 
         Map<String, ContainerState> removed = Map.of();

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.TraefikReading;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
@@ -167,7 +167,7 @@ final class DecidingNode {
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),
                 new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, dead),
-                PassFacts.NONE,
+                PassthroughFacts.NONE,
                 Drains.NONE,
                 now);
         Routing decided = FleetRouting.decide(facts, memory);

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
@@ -119,7 +119,7 @@ class LostStateTest {
         OwnReport node1 = new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), AgeReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
-                .extracting(RememberedAge::since)
+                .extracting(ClaimAge::since)
                 .containsExactly(YESTERDAY);
     }
 
@@ -127,8 +127,7 @@ class LostStateTest {
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
         AgeReport told = new AgeReport(
-                Optional.empty(),
-                List.of(new RememberedAge(HERE, db("shop", NOW).key(), YESTERDAY)));
+                Optional.empty(), List.of(new ClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
 
         Routing decided = node1.restarted(node1.decides(NOW), NOW)
                 .besideEarlierRelease()
@@ -140,7 +139,7 @@ class LostStateTest {
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        AgeReport told = new AgeReport(Optional.empty(), List.of(new RememberedAge(HERE, SITE.key(), YESTERDAY)));
+        AgeReport told = new AgeReport(Optional.empty(), List.of(new ClaimAge(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 

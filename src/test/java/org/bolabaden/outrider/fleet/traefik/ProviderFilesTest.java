@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.traefik.ForeignConfiguration;
 import org.bolabaden.outrider.apply.traefik.ForeignRouter;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +95,7 @@ class ProviderFilesTest {
 
         ForeignRouter made = read().routers().getFirst();
 
-        assertThat(made.rule().reach("b.example.org")).isNotEqualTo(Reach.NOTHING);
+        assertThat(made.rule().reach("b.example.org")).isNotEqualTo(RuleCoverage.NOTHING);
         assertThat(read().guards(made.middlewares())).isTrue();
         assertThat(read(Optional.of(TraefikConfig.EMPTY)).routers())
                 .as("once Traefik itself tells")

@@ -27,7 +27,7 @@ class TraefikCountersTest {
     private static String wanted(String page, Set<String> names, int piece) {
         byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        try (WantedLines lines = new WantedLines(names, kept)) {
+        try (MetricLineFilter lines = new MetricLineFilter(names, kept)) {
             for (int at = 0; at < bytes.length; at += piece) {
                 lines.write(bytes, at, Math.min(piece, bytes.length - at));
             }

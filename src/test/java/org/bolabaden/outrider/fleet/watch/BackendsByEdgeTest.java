@@ -30,8 +30,8 @@ class BackendsByEdgeTest {
         return times == 0 ? PASSED : failed(kind, times - 1).after(result(Optional.of(new FailureReason(kind))));
     }
 
-    private Advice advice(CheckStreak greetings, boolean promptTwin) {
-        return BackendsByEdge.advice(greetings, Advice.WELL, budget, () -> promptTwin);
+    private ProbeAdvice advice(CheckStreak greetings, boolean promptTwin) {
+        return BackendsByEdge.advice(greetings, ProbeAdvice.WELL, budget, () -> promptTwin);
     }
 
     @Test
@@ -47,22 +47,22 @@ class BackendsByEdgeTest {
 
         assertThat(byEdge.seen(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
                 .containsExactly(twin);
-        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(Advice.ASK);
+        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ProbeAdvice.ASK);
         assertThat(byEdge.seen(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
                 .isEmpty();
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(Advice.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
     void anEdgeThatHangsTakesItsContainersOutWithoutARequest() {
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(Advice.Dead.class);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ProbeAdvice.Dead.class);
     }
 
     @Test
     void anEdgeThatAnswersLateLosesOnlyTheContainersThatATwinServesSooner() {
         budget.answered(Duration.ofSeconds(1).toNanos());
 
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(Advice.WELL);
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(Advice.Dead.class);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ProbeAdvice.Dead.class);
     }
 }

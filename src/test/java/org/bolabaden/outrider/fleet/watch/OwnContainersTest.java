@@ -45,17 +45,17 @@ class OwnContainersTest {
                 now, new ProbeResult.Timings(0, 1, 0, 0, 1), failure.map(FailureReason::new), Optional.empty(), status);
     }
 
-    private Advice opens(Endpoint port) {
+    private ProbeAdvice opens(Endpoint port) {
         own.seen(port, result(Optional.empty(), 0));
         return own.advice(name);
     }
 
-    private Advice fails(Kind kind) {
+    private ProbeAdvice fails(Kind kind) {
         own.seen(PORT, result(Optional.of(kind), 0));
         return own.advice(name);
     }
 
-    private Advice answers(int status) {
+    private ProbeAdvice answers(int status) {
         own.asking(name);
         own.answered(name, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
         return own.advice(name);
@@ -66,14 +66,14 @@ class OwnContainersTest {
         given(false, false, PORT);
         fails(Kind.CONNECT_TIMEOUT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(Advice.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeAdvice.ASK);
     }
 
     @Test
     void aPortThatWasNeverReachedTakesNoContainerBehindALoginOut() {
         given(true, false, PORT);
 
-        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
@@ -83,7 +83,7 @@ class OwnContainersTest {
 
         own.seen(named, result(Optional.of(Kind.REFUSED), 0));
 
-        assertThat(own.advice(name)).isEqualTo(Advice.WELL);
+        assertThat(own.advice(name)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
@@ -91,8 +91,8 @@ class OwnContainersTest {
         given(false, false, PORT);
         opens(PORT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(Advice.ASK);
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(Advice.Dead.class);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeAdvice.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ProbeAdvice.Dead.class);
     }
 
     @Test
@@ -100,36 +100,36 @@ class OwnContainersTest {
         given(true, false, PORT, REPLICA);
         opens(REPLICA);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
     void aServiceWithoutAHealthyServerIsDeadWhateverItsLoginAnswers() {
         given(true, true);
 
-        assertThat(answers(401)).isEqualTo(new Advice.Dead(new FailureReason(Kind.STATUS, "503")));
+        assertThat(answers(401)).isEqualTo(new ProbeAdvice.Dead(new FailureReason(Kind.STATUS, "503")));
     }
 
     @Test
     void aWaitingPageShowsThatAContainerSleeps() {
         given(true, true, PORT);
-        assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.ASK);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.ASK);
 
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
     void aContainerThatRedirectsSleepsOnceTwoRequestsHaveStartedIt() {
         given(true, true, PORT);
         for (int waking = 0; waking < 2; waking++) {
-            assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.ASK);
+            assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.ASK);
             answers(302);
             opens(PORT);
         }
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
@@ -138,8 +138,8 @@ class OwnContainersTest {
         fails(Kind.REFUSED);
         answers(302);
 
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(Advice.Dead.class);
-        assertThat(opens(PORT)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeAdvice.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ProbeAdvice.WELL);
     }
 
     @Test
@@ -148,10 +148,10 @@ class OwnContainersTest {
         fails(Kind.REFUSED);
         answers(200);
 
-        assertThat(answers(502)).isEqualTo(Advice.ASK);
+        assertThat(answers(502)).isEqualTo(ProbeAdvice.ASK);
         answers(502);
 
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(Advice.Dead.class);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeAdvice.Dead.class);
     }
 
     @Test
@@ -159,8 +159,8 @@ class OwnContainersTest {
         checked = Section.TCP;
         given(false, false, PORT);
 
-        assertThat(opens(PORT)).isEqualTo(Advice.WELL);
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(Advice.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeAdvice.Dead.class);
     }
 
     @Test
@@ -169,6 +169,6 @@ class OwnContainersTest {
         opens(PORT);
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(Advice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
     }
 }

@@ -36,7 +36,7 @@ final class SimulatedCopies {
     /** What the visitors of some seconds got. */
     record Result(int requests, int failed, int left) {}
 
-    private record Ended(double at, int from, int to, boolean byHop, Outcomes outcomes) {}
+    private record Ended(double at, int from, int to, boolean byHop, RequestOutcomes outcomes) {}
 
     SimulatedCopies(Setup setup, int count, int workers, long seed) {
         this.setup = setup;
@@ -84,7 +84,11 @@ final class SimulatedCopies {
         double took = Math.min(patience, nodes.get(to).serve(at, page.applyAsDouble(visitors)) - at);
         int lost = took < patience ? 0 : 1;
         Ended ended = new Ended(
-                at + took, from, to, byHop, new Outcomes(1 - lost, 0, lost, new ResponseTimes(1, lost, took, 0)));
+                at + took,
+                from,
+                to,
+                byHop,
+                new RequestOutcomes(1 - lost, 0, lost, new ResponseTimes(1, lost, took, 0)));
         coming.add(ended);
         return ended;
     }

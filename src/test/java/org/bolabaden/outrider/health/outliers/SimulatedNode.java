@@ -29,15 +29,15 @@ final class SimulatedNode {
     // In ticks: how long Traefik takes to get a new file, and how often its counters are read.
     private static final int TRAEFIKS_PACE = 20;
 
-    private final SteeredPool pool = new SteeredPool(Instant.EPOCH);
+    private final WeightedPool pool = new WeightedPool(Instant.EPOCH);
     private final int number;
     private final boolean byProxy;
-    private final Twins twins;
+    private final EligibleBackends twins;
     private final PriorityQueue<Double> freeAt;
-    private final Map<Set<BackendId>, Outcomes> inTraefik = new HashMap<>();
+    private final Map<Set<BackendId>, RequestOutcomes> inTraefik = new HashMap<>();
     private final int[] open;
     private PoolShares inFile = PoolShares.NONE;
-    private Optional<PageRace> race = Optional.empty();
+    private Optional<LatencyComparison> race = Optional.empty();
     private double raceEnds;
     private int turn;
     int rewrites;
@@ -54,7 +54,7 @@ final class SimulatedNode {
             shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);
         }
         Service service = shop.build();
-        twins = new Twins(service, service.backends(), Set.of());
+        twins = new EligibleBackends(service, service.backends(), Set.of());
         freeAt = new PriorityQueue<>(Collections.nCopies(workers, 0.0));
         open = new int[nodes];
     }
@@ -100,16 +100,16 @@ final class SimulatedNode {
         return twins.up().get(node).id();
     }
 
-    void countAtTheLabel(Outcomes outcomes) {
-        inTraefik.merge(Set.of(id(number)), outcomes, Outcomes::plus);
+    void countAtTheLabel(RequestOutcomes outcomes) {
+        inTraefik.merge(Set.of(id(number)), outcomes, RequestOutcomes::plus);
     }
 
-    void countAtTheHop(int node, Outcomes outcomes) {
+    void countAtTheHop(int node, RequestOutcomes outcomes) {
         open[node]--;
         if (byProxy) {
             pool.countInHaproxy(id(node), outcomes);
         } else {
-            inTraefik.merge(twins.ids(), outcomes, Outcomes::plus);
+            inTraefik.merge(twins.ids(), outcomes, RequestOutcomes::plus);
         }
     }
 
@@ -139,7 +139,7 @@ final class SimulatedNode {
             waiting.put(id(node), new ResponseCounts(0, 0, 0, open[node]));
         }
         pool.step(
-                new SteeredPool.Facts(
+                new WeightedPool.Facts(
                         twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp, Balancing.BY_REGISTRY),
                 now);
         if (pool.wantsRace() && race.isEmpty()) {
@@ -148,8 +148,8 @@ final class SimulatedNode {
                     .mapToDouble(frontPage::applyAsDouble)
                     .min()
                     .orElseThrow();
-            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, PageRace.limit(twin)));
-            race = Optional.of(new PageRace(own, twin > 8 ? Double.POSITIVE_INFINITY : twin));
+            double own = Math.min(frontPage.applyAsDouble(number), Math.min(8, LatencyComparison.limit(twin)));
+            race = Optional.of(new LatencyComparison(own, twin > 8 ? Double.POSITIVE_INFINITY : twin));
             raceEnds = time + Math.min(8, Math.max(own, twin));
             races++;
         }

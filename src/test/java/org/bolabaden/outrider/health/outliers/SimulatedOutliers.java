@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 /** The real {@link OutlierStage} beside a HAProxy, without its thread. */
 public record SimulatedOutliers(OutlierStage stage) {
     public static SimulatedOutliers of(
-            Supplier<Rotation> plan,
+            Supplier<BackendsInRotation> plan,
             HealthTracker health,
             Supplier<Map<BackendId, ResponseCounts>> counts,
             OutlierStage.Prober prober,
@@ -31,7 +31,7 @@ public record SimulatedOutliers(OutlierStage stage) {
                         Map::of,
                         Optional::empty,
                         Set::of,
-                        new FullCopies(Map::of, _ -> {}),
+                        new SaturatedCopies(Map::of, _ -> {}),
                         prober),
                 replan,
                 events));

@@ -18,10 +18,10 @@ import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.WeightShare;
 
-/** One site behind a proxy that deals requests by weight and in turn, with a {@link ServiceWatch} that looks once a second. */
+/** One site behind a proxy that deals requests by weight and in turn, with an {@link OutlierDetector} that looks once a second. */
 final class SimulatedSite {
-    private final ServiceWatch watch = new ServiceWatch();
-    private final SteeredPool steered = new SteeredPool(Instant.EPOCH);
+    private final OutlierDetector watch = new OutlierDetector();
+    private final WeightedPool steered = new WeightedPool(Instant.EPOCH);
     private final List<Backend> backends;
     private final Map<Backend, Integer> credit = new HashMap<>();
     private final Set<Backend> down = new HashSet<>();
@@ -55,8 +55,8 @@ final class SimulatedSite {
             for (int one = 0; one < requestsPerSecond; one++) {
                 Backend chosen = deal();
                 int bad = failing.test(chosen, requests++) ? 1 : 0;
-                watch.count(now, Set.of(chosen.id()), new Outcomes(1 - bad, bad, 0));
-                steered.countInHaproxy(chosen.id(), new Outcomes(1 - bad, bad, 0));
+                watch.count(now, Set.of(chosen.id()), new RequestOutcomes(1 - bad, bad, 0));
+                steered.countInHaproxy(chosen.id(), new RequestOutcomes(1 - bad, bad, 0));
                 failed += bad;
             }
             look();
@@ -65,10 +65,10 @@ final class SimulatedSite {
     }
 
     private void look() {
-        Twins twins = new Twins(TestBackends.service(backends), up().toList(), Set.of());
+        EligibleBackends twins = new EligibleBackends(TestBackends.service(backends), up().toList(), Set.of());
         watch.judge(twins, now);
         steered.step(
-                new SteeredPool.Facts(
+                new WeightedPool.Facts(
                         twins,
                         watch.suspicions(),
                         Set.of(),
@@ -81,7 +81,7 @@ final class SimulatedSite {
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {
-            watch.take(new FrontPages(
+            watch.take(new FrontPageProbes(
                     now,
                     frontPageFailsAt.stream().collect(Collectors.toMap(Backend::id, _ -> "GET / answers 500")),
                     up().filter(one -> !frontPageFailsAt.contains(one))
@@ -94,7 +94,7 @@ final class SimulatedSite {
     private Backend deal() {
         OutlierReport report = report();
         List<Backend> serving = up().filter(
-                        one -> !report.having(Suspicion.Ejection.class).containsKey(one.id()))
+                        one -> !report.having(OutlierState.Ejection.class).containsKey(one.id()))
                 .toList();
         List<Backend> pool = serving.stream().anyMatch(Backend::local)
                 ? serving.stream().filter(Backend::local).toList()

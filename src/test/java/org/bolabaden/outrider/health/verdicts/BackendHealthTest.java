@@ -20,7 +20,8 @@ class BackendHealthTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final String SERVED = "10.0.0.99";
     private static final String CHECKED = "10.0.0.2";
-    private static final Rules GUARDED = new Rules(new Thresholds(2, 2), Optional.empty(), true, FailureWeight.FULL);
+    private static final Rules GUARDED =
+            new Rules(new Thresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
 
     private static Instant at(long seconds) {
         return START.plusSeconds(seconds);
@@ -72,7 +73,7 @@ class BackendHealthTest {
                 Optional.of(new FailureReason(Kind.DNS, "loopback")),
                 Optional.empty(),
                 0);
-        FailureWeight none = new FailureWeight(false, Optional.empty());
+        CheckFailurePolicy none = new CheckFailurePolicy(false, Optional.empty());
         Rules unproven = new Rules(new Thresholds(3, 2), Optional.empty(), true, none);
 
         for (BackendHealth before : new BackendHealth[] {up(), adopted(), BackendHealth.unverified(START)}) {

@@ -20,10 +20,12 @@ import org.junit.jupiter.api.Test;
 class BackendVerdictRulesTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final InetAddress ADDRESS = InetAddress.ofLiteral("10.0.0.2");
-    private static final Rules PLAIN = new Rules(new Thresholds(3, 2), Optional.empty(), false, FailureWeight.FULL);
-    private static final Rules GUARDED = new Rules(new Thresholds(2, 2), Optional.empty(), true, FailureWeight.FULL);
+    private static final Rules PLAIN =
+            new Rules(new Thresholds(3, 2), Optional.empty(), false, CheckFailurePolicy.FULL);
+    private static final Rules GUARDED =
+            new Rules(new Thresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
     private static final Rules DAMPED =
-            new Rules(new Thresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, FailureWeight.FULL);
+            new Rules(new Thresholds(1, 1), Optional.of(FlapDamping.DEFAULT), false, CheckFailurePolicy.FULL);
 
     private static Instant at(double seconds) {
         return START.plusMillis(Math.round(seconds * 1_000));

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class IsolationWatchTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
-    private static final Rules GUARDED = new Rules(new Thresholds(2, 2), Optional.empty(), true, FailureWeight.FULL);
+    private static final Rules GUARDED =
+            new Rules(new Thresholds(2, 2), Optional.empty(), true, CheckFailurePolicy.FULL);
     private static final BackendId ONE = peer("redis", "node1", 6379).id();
     private static final BackendId OTHER = peer("redis", "node2", 6379).id();
 

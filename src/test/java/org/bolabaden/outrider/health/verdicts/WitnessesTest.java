@@ -61,6 +61,6 @@ class WitnessesTest {
                         .mapToObj(i -> "{node: n" + i + ", url: 'http://10.9.0." + i + ":9180'}")
                         .toList());
 
-        assertThat(witnesses("peers: {list: [" + list + "]}")).hasSize(Witnesses.MOST);
+        assertThat(witnesses("peers: {list: [" + list + "]}")).hasSize(Witnesses.MAX);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RedirectsTest {
     private static final String HOST = "shop.example.org";
-    private static final OwnVisit PAGE = OwnVisit.request(new Endpoint("127.0.0.1", 443), true, HOST, "/a/b")
+    private static final SiteProbe PAGE = SiteProbe.request(new Endpoint("127.0.0.1", 443), true, HOST, "/a/b")
             .following(Optional.of(RouterChain.scope(
                     "Host(`" + HOST + "`)", Stream.of("Path(`/hook`)", "PathPrefix(`/`)"), HOST, "/")));
 
@@ -35,13 +35,13 @@ class RedirectsTest {
         "/é,"
     })
     void aRedirectIsFollowedOnlyWithinTheApplication(String location, String expected) {
-        assertThat(Redirects.follow(PAGE, location, List.of()).map(OwnVisit::path))
+        assertThat(Redirects.follow(PAGE, location, List.of()).map(SiteProbe::path))
                 .isEqualTo(Optional.ofNullable(expected));
     }
 
     @Test
     void cookiesGoAlongAndTheLatestValueCounts() {
-        OwnVisit first =
+        SiteProbe first =
                 Redirects.follow(PAGE, "/", List.of("a=1; Secure", "b=2")).orElseThrow();
 
         assertThat(Redirects.follow(first, "/", List.of("a=3")).orElseThrow().headers())

@@ -14,18 +14,18 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 
-/** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link WayWatch}'s clock, queue and sockets. */
+/** Gathers the evidence of a simulated node by the product's rules. It stands in for {@link RouteMonitor}'s clock, queue and sockets. */
 public final class SimulatedWays {
     private static final int SECONDS_TO_NOTICE = 15;
 
-    private final Map<String, WayRecord> records = new LinkedHashMap<>();
-    private final Map<String, VisitorCounts> counts = new HashMap<>();
+    private final Map<String, RouteHealth> records = new LinkedHashMap<>();
+    private final Map<String, ClientRequestCounts> counts = new HashMap<>();
     private Instant now = Instant.EPOCH;
 
     /**
@@ -35,21 +35,21 @@ public final class SimulatedWays {
      * @param loaded all that Traefik routes by
      * @param answers true if the proxy serves that host and path, which are both empty for a port
      */
-    public List<WayEvidence> watch(
+    public List<RouteEvidence> watch(
             PlanUpdate update, TraefikConfig labels, TraefikConfig loaded, BiPredicate<String, String> answers) {
-        List<Way> ways = Ways.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
-        records.keySet().retainAll(ways.stream().map(Way::key).toList());
-        ways.forEach(way ->
-                records.computeIfAbsent(way.key(), _ -> new WayRecord(way, now)).follow(way, now));
-        List<WayEvidence> evidence =
+        List<ProxyRoute> ways = ProxyRoutes.of(update, Optional.of(traefik(update, labels, loaded)), haproxy(update));
+        records.keySet().retainAll(ways.stream().map(ProxyRoute::key).toList());
+        ways.forEach(way -> records.computeIfAbsent(way.key(), _ -> new RouteHealth(way, now))
+                .follow(way, now));
+        List<RouteEvidence> evidence =
                 records.values().stream().map(record -> watch(record, answers)).toList();
         now = now.plusSeconds(SECONDS_TO_NOTICE);
         return evidence;
     }
 
-    private WayEvidence watch(WayRecord record, BiPredicate<String, String> answers) {
-        Way way = record.way();
-        boolean served = way.is(Way.Trait.DIRECT)
+    private RouteEvidence watch(RouteHealth record, BiPredicate<String, String> answers) {
+        ProxyRoute way = record.way();
+        boolean served = way.is(ProxyRoute.Trait.DIRECT)
                 || way.visit()
                         .or(way::atContainer)
                         .filter(visit -> answers.test(visit.host(), visit.path()))
@@ -65,26 +65,27 @@ public final class SimulatedWays {
         return record.evidence(now.plusSeconds(SECONDS_TO_NOTICE));
     }
 
-    private VisitorCounts oneMoreVisitor(Way way, boolean served) {
+    private ClientRequestCounts oneMoreVisitor(ProxyRoute way, boolean served) {
         return counts.merge(
                 way.key(),
-                served ? new VisitorCounts(1, 0) : new VisitorCounts(0, 1),
-                (sum, one) -> new VisitorCounts(sum.served() + one.served(), sum.failed() + one.failed()));
+                served ? new ClientRequestCounts(1, 0) : new ClientRequestCounts(0, 1),
+                (sum, one) -> new ClientRequestCounts(sum.served() + one.served(), sum.failed() + one.failed()));
     }
 
-    private static VisitAnswer answer(OwnVisit visit, boolean served) {
-        return visit.scheme() == OwnVisit.Scheme.TCP
-                ? VisitAnswer.without(served ? VisitAnswer.Kind.ANSWERED : VisitAnswer.Kind.SILENT, "")
-                : VisitAnswer.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
+    private static SiteProbeResult answer(SiteProbe visit, boolean served) {
+        return visit.scheme() == SiteProbe.Scheme.TCP
+                ? SiteProbeResult.without(served ? SiteProbeResult.Kind.ANSWERED : SiteProbeResult.Kind.SILENT, "")
+                : SiteProbeResult.of(visit, served ? 200 : 503, _ -> Optional.empty(), "");
     }
 
-    private static TraefikWays traefik(PlanUpdate update, TraefikConfig labels, TraefikConfig loaded) {
+    private static TraefikRouteFinder traefik(PlanUpdate update, TraefikConfig labels, TraefikConfig loaded) {
         RouterTable table = new RouterTable(loaded.http().routers().values(), labels);
         Map<ServedName, RouterTable.Fate> fates = new HashMap<>();
         ServedName.of(update.plan(), update.running().settings().traefik())
                 .forEach(name -> fates.put(name, table.fate(name)));
-        Set<String> passingOn = PassedRouters.passingOn(loaded.tcp().routers().values());
-        return new TraefikWays(
+        Set<String> passingOn =
+                PassthroughRouters.passingOn(loaded.tcp().routers().values());
+        return new TraefikRouteFinder(
                 update.running(),
                 labels,
                 fates,

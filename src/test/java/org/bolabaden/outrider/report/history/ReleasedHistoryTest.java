@@ -23,14 +23,14 @@ class ReleasedHistoryTest {
     @Test
     void theLastHoursAreRead() {
         assertThat(files.hours()).hasSize(7).containsKey("node:edge.test");
-        assertThat(files.hours().get("service:site.test").today(HOUR)).isEqualTo(new Tally(6, 0));
+        assertThat(files.hours().get("service:site.test").today(HOUR)).isEqualTo(new UptimeTally(6, 0));
         assertThat(complaints).isEmpty();
     }
 
     @Test
     void earlierDaysCountForTheMonthAndTheYear() {
         assertThat(files.before(LocalDate.parse("2026-12-27").toEpochDay()))
-                .containsEntry("service:new.test", new UptimeFiles.Past(new Tally(2, 0), new Tally(2, 0)));
+                .containsEntry("service:new.test", new UptimeFiles.Past(new UptimeTally(2, 0), new UptimeTally(2, 0)));
         assertThat(complaints).isEmpty();
     }
 

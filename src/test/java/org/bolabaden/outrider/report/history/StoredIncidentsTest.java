@@ -20,7 +20,7 @@ class StoredIncidentsTest {
     @Test
     void openIncidentsAreWrittenBackUnchanged() throws Exception {
         for (Path file : StoredFiles.released("open.json")) {
-            StillOpen.read(file, Assertions::fail).write(scratch.resolve("open.json"));
+            SavedOpenIncidents.read(file, Assertions::fail).write(scratch.resolve("open.json"));
 
             // The releases wrote the backends that are down in no fixed order.
             assertThat(Released.json(scratch.resolve("open.json"))).isEqualTo(Released.json(file));
@@ -46,7 +46,7 @@ class StoredIncidentsTest {
                   {"subject": "c", "condition": "down", "began": "yesterday"}]}
                 """);
 
-        assertThat(StillOpen.read(file, Assertions::fail).incidents())
+        assertThat(SavedOpenIncidents.read(file, Assertions::fail).incidents())
                 .extracting(Incident::subject)
                 .containsExactly("b");
     }

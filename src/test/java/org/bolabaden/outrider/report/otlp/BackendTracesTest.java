@@ -89,13 +89,13 @@ class BackendTracesTest {
     @Test
     void whileHaproxyIsAwayTheOldestAreGivenUp() {
         BackendTraces traces = new BackendTraces(true);
-        for (int i = 0; i < 3 * BackendTraces.MOST; i++) {
+        for (int i = 0; i < 3 * BackendTraces.MAX; i++) {
             traces = traces.judged(trace("a:" + i, i)).planned(i, at(i), at(i)).next();
         }
 
         assertThat(traces.unplanned()).isEmpty();
-        assertThat(traces.unproven()).hasSize(BackendTraces.MOST);
-        assertThat(traces.unproven().getLast().about()).isEqualTo(about("a:" + (3 * BackendTraces.MOST - 1)));
+        assertThat(traces.unproven()).hasSize(BackendTraces.MAX);
+        assertThat(traces.unproven().getLast().about()).isEqualTo(about("a:" + (3 * BackendTraces.MAX - 1)));
     }
 
     @Property

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Nodes with databases, the links between them, and the time. A seed chooses the order of all their steps. */
 final class DatabaseFleet {
-    private static final int MOST_ROUNDS = 100;
+    private static final int MAX_ROUNDS = 100;
 
     final List<DatabaseHost> hosts;
     final HolderFault planted;
@@ -95,7 +95,7 @@ final class DatabaseFleet {
     }
 
     void settle() {
-        assertThat(rounds(MOST_ROUNDS)).as("the nodes come to rest").isTrue();
+        assertThat(rounds(MAX_ROUNDS)).as("the nodes come to rest").isTrue();
     }
 
     /** Runs each step of each node at most that often, and returns true if the nodes have come to rest. */

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.CheckedCopies;
@@ -94,7 +94,7 @@ final class HostOutrider {
     }
 
     private static HolderLedger withoutRefusals(HolderLedger ledger) {
-        Map<Place, Holder> all = new TreeMap<>(ledger.holders());
+        Map<PortOrName, Holder> all = new TreeMap<>(ledger.holders());
         all.replaceAll((place, one) -> new Holder(
                 place,
                 one.term(),
@@ -205,7 +205,7 @@ final class HostOutrider {
                                 Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
                         peers(),
                         new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, Map.copyOf(dead)),
-                        PassFacts.NONE,
+                        PassthroughFacts.NONE,
                         host.drains(),
                         host.now(),
                         host.lostState,

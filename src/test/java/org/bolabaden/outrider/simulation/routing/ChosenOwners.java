@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 
 /** Describes a decision's owners in a form that does not depend on the node that made it. */
 final class ChosenOwners {
@@ -49,7 +49,7 @@ final class ChosenOwners {
                         .sorted()
                         .toList());
         // A node that has a passed name serves it itself, whatever the others choose.
-        for (PassedService passed : decided.planned().passed()) {
+        for (PassthroughService passed : decided.planned().passed()) {
             List<NodeName> nodes =
                     passed.service().backends().stream().map(Backend::node).toList();
             if (!nodes.contains(machine.name)) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedFile;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFile;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
@@ -132,7 +132,7 @@ final class OutriderProcess {
     }
 
     private boolean saveLeases() {
-        PassedFile.Content before = machine.state.leases;
+        PassthroughFile.Content before = machine.state.leases;
         machine.state.leases =
                 last.routing().discovered().orElseThrow().passed().toStore();
         return !machine.state.leases.equals(before);

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.simulation.routing;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param passed the routers in outrider-passed.yaml; empty if there is no such file
  * @param passedFile the text of that file, as Traefik reads it
  */
-record ProxyDirectory(Optional<PassedRouters> passed, TraefikConfig passedFile, Rendered rendered) {
+record ProxyDirectory(Optional<PassthroughRouters> passed, TraefikConfig passedFile, Rendered rendered) {
 
     static final ProxyDirectory EMPTY = new ProxyDirectory(
             Optional.empty(),
@@ -30,7 +30,7 @@ record ProxyDirectory(Optional<PassedRouters> passed, TraefikConfig passedFile, 
      */
     record Rendered(TraefikConfig traefik, HopModel hop, List<Endpoint> ready, List<Instance> seen) {}
 
-    ProxyDirectory with(Optional<PassedRouters> routers) {
+    ProxyDirectory with(Optional<PassthroughRouters> routers) {
         TraefikConfig read = routers.map(file -> FileAdapter.read(file.file().fileName(), file.text()))
                 .orElse(TraefikConfig.EMPTY);
         return new ProxyDirectory(routers, read, rendered);

@@ -11,14 +11,14 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 /** Renders the built-in template for Traefik, and reads the text as Traefik would. It keeps the results, since rendering is slow. */
 final class RenderedTraefikFile {
 
-    private static final int MOST_KEPT = 1_000;
+    private static final int MAX_KEPT = 1_000;
     private static final Renderer RENDERER = new Renderer();
     private static final Map<TemplateModel, TraefikConfig> KEPT = new ConcurrentHashMap<>();
 
     private RenderedTraefikFile() {}
 
     static TraefikConfig of(TemplateModel model) {
-        if (KEPT.size() > MOST_KEPT) {
+        if (KEPT.size() > MAX_KEPT) {
             KEPT.clear();
         }
         return KEPT.computeIfAbsent(model, RenderedTraefikFile::render);

@@ -20,8 +20,8 @@ final class RoutingWorld {
 
     // A change needs some ten rounds to reach all proxies, so the next event often meets a fleet that is in the middle
     // of it.
-    private static final int MOST_ROUNDS_BETWEEN_EVENTS = 16;
-    private static final int MOST_ROUNDS_TO_REST = 100;
+    private static final int MAX_ROUNDS_BETWEEN_EVENTS = 16;
+    private static final int MAX_ROUNDS_TO_REST = 100;
 
     private final SimulatedFleet fleet;
     private final History history = new History();
@@ -53,7 +53,7 @@ final class RoutingWorld {
             random = new Random(event.seed());
             happen(event);
             rules.afterEvent();
-            rounds(random.nextInt(MOST_ROUNDS_BETWEEN_EVENTS));
+            rounds(random.nextInt(MAX_ROUNDS_BETWEEN_EVENTS));
         }
         rest();
     }
@@ -145,7 +145,7 @@ final class RoutingWorld {
     private void move(Instance container, Machine to) {
         stop(container);
         rules.afterEvent();
-        rounds(random.nextInt(MOST_ROUNDS_BETWEEN_EVENTS));
+        rounds(random.nextInt(MAX_ROUNDS_BETWEEN_EVENTS));
         start(container.image(), to);
     }
 
@@ -257,7 +257,7 @@ final class RoutingWorld {
     }
 
     private void settle() {
-        if (!rounds(MOST_ROUNDS_TO_REST)) {
+        if (!rounds(MAX_ROUNDS_TO_REST)) {
             throw new BrokenRule(RoutingRule.SAME_OWNERS, "the nodes do not come to rest");
         }
         fleet.machines.forEach(machine -> machine.outrider.ifPresent(OutriderProcess::requireTrueVerdict));

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.routing.CheckedCopies;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -112,10 +112,10 @@ final class SimulatedOutputs {
     boolean writeSmallFiles(OutriderProcess.Decision decided) {
         List<Object> before = List.of(machine.written.passed(), toRender);
         PlannedRouting planned = decided.routing().planned();
-        Optional<PassedRouters> passed = planned.files()
+        Optional<PassthroughRouters> passed = planned.files()
                 .routers()
                 .getOrDefault(RouterFile.PASSED, machine.written.passed().map(OwnRouters.class::cast))
-                .map(PassedRouters.class::cast);
+                .map(PassthroughRouters.class::cast);
         if (!passed.equals(machine.written.passed())) {
             machine.written = machine.written.with(passed);
         }

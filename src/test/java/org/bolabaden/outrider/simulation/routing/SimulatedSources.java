@@ -19,12 +19,12 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikReading;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -68,7 +68,7 @@ final class SimulatedSources {
     private boolean readingWasUsed;
     private Optional<NodeContainers> docker = Optional.empty();
     private Map<NodeName, Instant> dead;
-    private PassedPortTests.Results ports;
+    private PassthroughPortProbes.Results ports;
     private OptionalLong loaded = OptionalLong.empty();
     private boolean purging;
     private List<NodeName> answering;
@@ -79,7 +79,7 @@ final class SimulatedSources {
         this.begun = fleet.now();
         this.answering = fleet.peersOf(machine).stream().map(peer -> peer.name).toList();
         this.dead = machine.state.routing.owners().dead();
-        this.ports = new PassedPortTests.Results(machine.state.leases.proven(), Set.of());
+        this.ports = new PassthroughPortProbes.Results(machine.state.leases.proven(), Set.of());
         this.purging = machine.state.leases.leases().serial() == 0
                 && machine.written.passesTo().isPresent();
     }
@@ -91,7 +91,7 @@ final class SimulatedSources {
                 new FleetFacts.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
                 new FleetFacts.LinkFacts(machine.state.hops, Links.WHOLE, dead),
-                new PassFacts(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
+                new PassthroughFacts(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
                         .reduce(machine.state.drains, Drains::and),
@@ -184,7 +184,7 @@ final class SimulatedSources {
         List<Object> before = List.of(loaded, purging);
         ProxyDirectory asked =
                 fleet.has(PlantedFault.ENDS_LEASES_BEFORE_TRAEFIK_HAS_LOADED) ? machine.written : machine.inTraefik();
-        loaded = asked.passed().stream().mapToLong(PassedRouters::mark).findFirst();
+        loaded = asked.passed().stream().mapToLong(PassthroughRouters::mark).findFirst();
         purging = purging && (machine.written.passesTo().isPresent() || loaded.isPresent());
         return !before.equals(List.<Object>of(loaded, purging));
     }
@@ -228,22 +228,23 @@ final class SimulatedSources {
                 .map(peer -> peer.name)
                 .toList();
         Map<NodeName, Instant> nextDead = new TreeMap<>();
-        Set<PassedPortTests.Port> trusting = new HashSet<>(ports.trusting());
-        Set<PassedPortTests.Port> silent = new HashSet<>();
-        Map<NodeEntryPoint, HopTestResult> results = new HashMap<>(machine.state.hops.results());
+        Set<PassthroughPortProbes.Port> trusting = new HashSet<>(ports.trusting());
+        Set<PassthroughPortProbes.Port> silent = new HashSet<>();
+        Map<NodeEntryPoint, HopProbeResult> results = new HashMap<>(machine.state.hops.results());
         for (Machine peer : fleet.peersOf(machine)) {
             Endpoint edge = new Endpoint(peer.address, HTTPS);
             Optional<Instant> broken = fleet.brokenSince(machine, peer);
             if (broken.isPresent()) {
                 nextDead.put(peer.name, dead.getOrDefault(peer.name, Collections.max(List.of(broken.get(), begun))));
-                silent.add(new PassedPortTests.Port(edge, HTTPS));
+                silent.add(new PassthroughPortProbes.Port(edge, HTTPS));
             } else {
-                trusting.add(new PassedPortTests.Port(edge, HTTPS));
-                results.put(new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopTestResult(edge, true, true, true));
+                trusting.add(new PassthroughPortProbes.Port(edge, HTTPS));
+                results.put(
+                        new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopProbeResult(edge, true, true, true));
             }
         }
         dead = nextDead;
-        ports = new PassedPortTests.Results(trusting, silent);
+        ports = new PassthroughPortProbes.Results(trusting, silent);
         machine.state.hops = new KnownHops("key", Map.of(), results, "", results.keySet(), Map.of());
         return !before.equals(List.of(answering, dead, ports, machine.state.hops));
     }

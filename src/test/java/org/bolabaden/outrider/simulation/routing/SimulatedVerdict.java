@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -28,8 +28,8 @@ import org.bolabaden.outrider.report.verdict.EdgeEvidence;
 import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Findings;
 import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.report.verdict.WayEvidence;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Makes a node's verdict without any finder of causes, and compares it with what the node's visitors get. */
@@ -51,7 +51,7 @@ final class SimulatedVerdict {
         Map<String, Condition> conditions = Verdict.of(state, Set.of()).services();
         Stream.concat(
                         plan.services().values().stream().map(ServicePlan::service),
-                        PlannedRouting.of(plan).passed().stream().map(PassedService::service))
+                        PlannedRouting.of(plan).passed().stream().map(PassthroughService::service))
                 .filter(service -> conditions.get(service.name().value()) == Condition.WELL && !isServed(service))
                 .findFirst()
                 .ifPresent(service -> {
@@ -83,7 +83,7 @@ final class SimulatedVerdict {
     private NodeState state(Configuration running, Plan plan, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Instant now = fleet.now();
         PlanUpdate update = new PlanUpdate(plan, running, false, false, now, 0);
-        List<WayEvidence> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
+        List<RouteEvidence> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
                 ? ways.watch(update, machine.labels(), machine.written.beside(machine.labels()), (_, _) -> true)
                 : ways.watch(update, machine.labels(), machine.traefik(), this::answers);
         List<Facts.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassFacts;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedFile;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFile;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SimulatedLeaseFile;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.simulation.disk.Disk;
 final class StateDirectory {
 
     SavedRouting routing = SavedRouting.NONE;
-    PassedFile.Content leases = PassFacts.NONE.stored();
+    PassthroughFile.Content leases = PassthroughFacts.NONE.stored();
     KnownHops hops = KnownHops.NOTHING;
     Drains drains = Drains.NONE;
     final SimulatedTraefikBeside traefik = new SimulatedTraefikBeside();

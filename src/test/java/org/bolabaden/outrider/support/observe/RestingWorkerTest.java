@@ -74,9 +74,9 @@ class RestingWorkerTest {
     @Test
     void aRestIsAtMostATenthOfTheTimeSinceTheLastChange() {
         assertThat(IntStream.range(0, 600).mapToObj(Duration::ofSeconds))
-                .allSatisfy(
-                        unchanged -> assertThat(Rest.after(unchanged)).isLessThanOrEqualTo(unchanged.dividedBy(10)));
-        assertThat(Rest.after(Duration.ofSeconds(19))).isZero();
-        assertThat(Rest.after(HOUR)).isEqualTo(Rest.LONGEST);
+                .allSatisfy(unchanged ->
+                        assertThat(IdleBackoff.after(unchanged)).isLessThanOrEqualTo(unchanged.dividedBy(10)));
+        assertThat(IdleBackoff.after(Duration.ofSeconds(19))).isZero();
+        assertThat(IdleBackoff.after(HOUR)).isEqualTo(IdleBackoff.LONGEST);
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * uses the whole range before it repeats a port, so a killed program finds its port still free when it restarts.
  */
 public final class FreePorts {
-    private static final int LEAST = 12_000;
+    private static final int MIN = 12_000;
     private static final int EACH = 400;
     private static final int SHARES = 50;
     private static final FreePorts OURS = new FreePorts();
@@ -28,7 +28,7 @@ public final class FreePorts {
         while (!isOurs(number)) {
             number++;
         }
-        first = LEAST + number * EACH;
+        first = MIN + number * EACH;
     }
 
     private boolean isOurs(int number) {
@@ -36,7 +36,7 @@ public final class FreePorts {
             throw new IllegalStateException("all shares of ports are held by other tests");
         }
         try {
-            share = new DatagramSocket(LEAST - SHARES + number, InetAddress.getLoopbackAddress());
+            share = new DatagramSocket(MIN - SHARES + number, InetAddress.getLoopbackAddress());
             return true;
         } catch (IOException somebodyElses) {
             return false;

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 
 /** What reaches the parser of the Redis client, and what does not. */
 class ReplyGuardTest {
-    private static final int MOST = 100_000;
+    private static final int MAX = 100_000;
 
     private final List<Throwable> ends = new ArrayList<>();
 
     private List<String> passed(String said, int piece) {
         ends.clear();
-        EmbeddedChannel channel = new EmbeddedChannel(new ReplyGuard(MOST, ends::add));
+        EmbeddedChannel channel = new EmbeddedChannel(new ReplyGuard(MAX, ends::add));
         byte[] bytes = said.getBytes(StandardCharsets.UTF_8);
         for (int at = 0; at < bytes.length; at += piece) {
             channel.writeInbound(Unpooled.copiedBuffer(bytes, at, Math.min(piece, bytes.length - at)));
@@ -75,7 +75,7 @@ class ReplyGuardTest {
                 "+a\nb\r\n",
                 "\r\n",
                 "*1\r\n".repeat(10),
-                "+" + "x".repeat(MOST),
+                "+" + "x".repeat(MAX),
                 "*100\r\n" + ("$5000\r\n" + "x".repeat(5_000) + "\r\n").repeat(30),
                 "*100\r\n" + ("+" + "x".repeat(5_000) + "\r\n").repeat(30),
                 "*20000\r\n" + ":1\r\n".repeat(20_000))) {

@@ -83,7 +83,7 @@ class EnvironmentFileTest {
         Path file = directory.resolve("redis");
         for (String line : List.of("s3cret ", "\"s3cret\"", "\u201cs3cret\u201d", "s3\u200bcret")) {
             Files.writeString(file, line + "\n");
-            assertThat(SecretDoubts.of("check.password-file", file))
+            assertThat(SecretWarnings.of("check.password-file", file))
                     .as(line)
                     .singleElement()
                     .asString()
@@ -91,9 +91,9 @@ class EnvironmentFileTest {
                     .doesNotContain("s3");
         }
         Files.writeString(file, "\uFEFFs3cret\r\n");
-        assertThat(SecretDoubts.of("check.password-file", file)).isEmpty();
+        assertThat(SecretWarnings.of("check.password-file", file)).isEmpty();
         Files.writeString(file, "A='x'\nB=x#y\n");
-        assertThat(SecretDoubts.of("dns.secrets", file))
+        assertThat(SecretWarnings.of("dns.secrets", file))
                 .singleElement()
                 .asString()
                 .contains("line 2");
@@ -102,7 +102,7 @@ class EnvironmentFileTest {
     @Test
     void aValueThatGoesOnInTheNextLineIsDoubted() throws IOException {
         Path file = Files.writeString(directory.resolve("two-lines.env"), "# ours\n\nCF_API_TOKEN=abcdef\n  ghijkl\n");
-        assertThat(SecretDoubts.of("dns.secrets", file))
+        assertThat(SecretWarnings.of("dns.secrets", file))
                 .containsExactly(
                         file + ": line 4: is not read, expected NAME=VALUE; a value has to end in its own line");
     }

@@ -26,7 +26,7 @@ final class AddressWatch {
     }
 
     /** Starts the lookups in the background if they are due, and returns whether any name is watched. */
-    boolean follow(OrderBook book) {
+    boolean follow(OrderPlanner book) {
         Map<NameSet, SelfTestResult.Digest> tests = book.failedTests();
         if (!tests.isEmpty()
                 && next.hasPassed()
@@ -38,7 +38,7 @@ final class AddressWatch {
         return !tests.isEmpty();
     }
 
-    private void look(Map<NameSet, SelfTestResult.Digest> tests, OrderBook book) {
+    private void look(Map<NameSet, SelfTestResult.Digest> tests, OrderPlanner book) {
         try {
             for (Map.Entry<NameSet, SelfTestResult.Digest> test : tests.entrySet()) {
                 List<InetAddress> now = fetcher.addresses(test.getKey().names().getFirst());

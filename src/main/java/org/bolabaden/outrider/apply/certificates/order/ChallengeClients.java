@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
-import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
+import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.http.HttpCaller;
 
@@ -31,7 +31,7 @@ record ChallengeClients(
 
     /** Returns the TXT records at the provider of {@code dns:}, or empty without one. */
     Optional<ChallengeTxtRecords> texts(NodeSettings settings, OrderFiles files) {
-        return settings.dns().map(dns -> new ChallengeTxtRecords(ZoneTexts.of(dns, environment, web), files));
+        return settings.dns().map(dns -> new ChallengeTxtRecords(TxtRecords.of(dns, environment, web), files));
     }
 
     @Override

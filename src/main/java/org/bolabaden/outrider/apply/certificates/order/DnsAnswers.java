@@ -9,8 +9,8 @@ import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
+import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
-import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays. */
@@ -21,7 +21,7 @@ final class DnsAnswers implements ChallengeAnswers {
     private final ChallengeTxtRecords texts;
     private final Waiting waiting;
     private final FailedChallenge failed;
-    private final List<ZoneTexts.Text> added = new ArrayList<>();
+    private final List<TxtRecords.Text> added = new ArrayList<>();
     private List<String> lacking = List.of();
 
     /**
@@ -63,7 +63,7 @@ final class DnsAnswers implements ChallengeAnswers {
         try {
             for (Asked asked : challenges) {
                 // Note the record before adding it, because a call that fails may still have taken effect.
-                added.add(new ZoneTexts.Text(PREFIX + asked.name(), asked.digest()));
+                added.add(new TxtRecords.Text(PREFIX + asked.name(), asked.digest()));
                 texts.add(added.getLast());
             }
         } catch (ZoneException refused) {
@@ -103,7 +103,7 @@ final class DnsAnswers implements ChallengeAnswers {
     @Override
     public void close() {
         try {
-            for (ZoneTexts.Text text : added) {
+            for (TxtRecords.Text text : added) {
                 texts.remove(text);
             }
         } catch (InterruptedException stopped) {

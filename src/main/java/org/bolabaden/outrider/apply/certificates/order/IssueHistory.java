@@ -22,13 +22,13 @@ record IssueHistory(
     static final Duration KEPT = Duration.ofDays(14);
     static final IssueHistory EMPTY = new IssueHistory(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
-    private static final int MOST = 20;
+    private static final int MAX = 20;
 
     IssueHistory {
         counted = counted.stream()
                 .distinct()
                 .sorted(Comparator.reverseOrder())
-                .limit(MOST)
+                .limit(MAX)
                 .sorted()
                 .toList();
         refusal = refusal.filter(

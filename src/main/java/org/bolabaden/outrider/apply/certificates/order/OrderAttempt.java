@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * <p>A wildcard is proven by DNS-01. A single name is proven by HTTP-01, unless its self-test or its last order failed and the provider of
  * {@code dns:} has its zone. After each refusal the other kind is tried.
  */
-record OrderAttempt(NameSet names, OrderDesk desk, FleetCertificates fleet, OrderEvents events) {
+record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates fleet, OrderEvents events) {
 
     /**
      * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already failed.

@@ -9,7 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.List;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
-import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
+import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -32,7 +32,7 @@ final class OrderFiles {
     private final StateWriter disk;
     private @Nullable OrderReportJson saved;
     // Only the ordering thread uses this field.
-    private @Nullable List<ZoneTexts.Text> noted;
+    private @Nullable List<TxtRecords.Text> noted;
 
     OrderFiles(Path stateDirectory, EventSink events) {
         this.directory = stateDirectory.resolve("certificates").resolve("orders");
@@ -90,14 +90,14 @@ final class OrderFiles {
     }
 
     /** Returns the TXT records of challenges that this node may have in DNS. */
-    List<ZoneTexts.Text> texts() {
+    List<TxtRecords.Text> texts() {
         if (noted == null) {
             noted = TEXTS.readIfIntact(texts, ChallengeTxtRecordsJson::toTexts).orElse(List.of());
         }
         return noted;
     }
 
-    void saveTexts(List<ZoneTexts.Text> all) {
+    void saveTexts(List<TxtRecords.Text> all) {
         if (!all.equals(noted)) {
             noted = all;
             write(() -> TEXTS.write(texts, ChallengeTxtRecordsJson.of(all)));

@@ -31,7 +31,7 @@ final class OrderLimits {
     private static final int MORE_FOR_WILDCARDS = 5;
     private static final Duration WEEK = Duration.ofDays(7);
     private static final Duration DAY = Duration.ofDays(1);
-    private static final OrderTurn FREE = new OrderTurn(Instant.EPOCH, "");
+    private static final EarliestOrderTime FREE = new EarliestOrderTime(Instant.EPOCH, "");
 
     /** Why an order is to be made. */
     enum Occasion {
@@ -53,14 +53,15 @@ final class OrderLimits {
      *
      * @param held the certificate that would be renewed
      */
-    static OrderTurn earliest(NameSet names, OrderReport own, Optional<CertificateFacts> held, Occasion occasion) {
+    static EarliestOrderTime earliest(
+            NameSet names, OrderReport own, Optional<CertificateFacts> held, Occasion occasion) {
         boolean forced = occasion == Occasion.FORCED;
         // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
         // names.
         int beyond = WantedSet.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
         IssueHistory history = own.historyOf(names);
         boolean strict = isLetsEncrypt(own.authority());
-        List<OrderTurn> limits = new ArrayList<>();
+        List<EarliestOrderTime> limits = new ArrayList<>();
         history.refusal().map(failure -> backoff(failure, held, occasion)).ifPresent(limits::add);
         if (!forced) {
             held.flatMap(one -> spacing(history, one)).ifPresent(limits::add);
@@ -86,41 +87,41 @@ final class OrderLimits {
                             "'outrider certificates --renew NAME' requests one more")
                     .ifPresent(limits::add);
         }
-        return limits.stream().reduce(FREE, OrderTurn::orLater);
+        return limits.stream().reduce(FREE, EarliestOrderTime::orLater);
     }
 
-    private static OrderTurn backoff(FailedOrder failure, Optional<CertificateFacts> held, Occasion occasion) {
+    private static EarliestOrderTime backoff(FailedOrder failure, Optional<CertificateFacts> held, Occasion occasion) {
         Instant at =
                 switch (occasion) {
                     case DUE -> RetryTimes.unchanged(failure, held);
                     case CHANGED -> Times.least(RetryTimes.changed(failure), RetryTimes.unchanged(failure, held));
                     case FORCED -> failure.at();
                 };
-        return new OrderTurn(
+        return new EarliestOrderTime(
                         at, "the fleet waits after a failure; 'outrider certificates --renew NAME' asks the CA at once")
-                .orLater(new OrderTurn(failure.retryAfter(), "the CA has asked the fleet to wait"));
+                .orLater(new EarliestOrderTime(failure.retryAfter(), "the CA has asked the fleet to wait"));
     }
 
     /**
      * Returns the earliest time for another certificate with the same names, whatever a clock or a renewal window says:
      * a day after the last was issued, or a quarter of the way from then to the held one's expiry if that is sooner.
      */
-    private static Optional<OrderTurn> spacing(IssueHistory history, CertificateFacts held) {
+    private static Optional<EarliestOrderTime> spacing(IssueHistory history, CertificateFacts held) {
         return history.lastIssued()
                 .map(last -> last.plus(
                         Times.least(DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
-                .map(at -> new OrderTurn(at, "a certificate was issued less than a day ago"));
+                .map(at -> new EarliestOrderTime(at, "a certificate was issued less than a day ago"));
     }
 
     /**
      * Keeps the last certificate that the authority allows in reserve, for a forced order or a certificate that is
      * about to expire.
      */
-    private static OrderTurn perSet(IssueHistory history, Optional<CertificateFacts> held, boolean forced) {
+    private static EarliestOrderTime perSet(IssueHistory history, Optional<CertificateFacts> held, boolean forced) {
         Instant sparing = bucket(history.counted(), PER_SET - 1);
         Instant urgent =
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
-        return new OrderTurn(
+        return new EarliestOrderTime(
                 Times.greatest(bucket(history.counted(), PER_SET), Times.least(sparing, urgent)),
                 "these names have had as many certificates as the CA allows for now");
     }
@@ -141,7 +142,7 @@ final class OrderLimits {
                 oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(IssueHistory.KEPT));
     }
 
-    private static Optional<OrderTurn> newNames(
+    private static Optional<EarliestOrderTime> newNames(
             OrderReport own, Predicate<NameSet> counted, int most, String whose, String remedy) {
         return own.history().entrySet().stream()
                 .filter(entry -> entry.getValue().first().isPresent() && counted.test(entry.getKey()))
@@ -149,7 +150,7 @@ final class OrderLimits {
                 .sorted(Comparator.reverseOrder())
                 .skip(most - 1L)
                 .findFirst()
-                .map(oldest -> new OrderTurn(
+                .map(oldest -> new EarliestOrderTime(
                         oldest.plus(WEEK), whose + " has had " + most + " new certificates in a week; " + remedy));
     }
 

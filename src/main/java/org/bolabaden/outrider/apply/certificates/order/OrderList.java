@@ -20,9 +20,9 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
     private static final String NEEDS_DNS =
             "a wildcard needs DNS-01: put its zone into dns:, or a certificate into certificates.import_dir";
 
-    static List<Order> of(OrderBook book, Instant now) {
+    static List<Order> of(OrderPlanner book, Instant now) {
         OrderList list = new OrderList(book.report(), book.input(), now);
-        Map<WantedSet, OrderTurn> turns = book.turns(now);
+        Map<WantedSet, EarliestOrderTime> turns = book.turns(now);
         return Stream.concat(
                         book.needed().stream().map(set -> list.ofThisNode(set, Optional.ofNullable(turns.get(set)))),
                         list.ofPeers())
@@ -30,14 +30,14 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
     }
 
     /** Returns the sets that this node needs and whose last order failed. */
-    static Set<NameSet> failing(OrderBook book, Instant now) {
+    static Set<NameSet> failing(OrderPlanner book, Instant now) {
         OrderList list = new OrderList(book.report(), book.input(), now);
         return list.own().able().stream()
                 .filter(names -> list.lastFailure(names).isPresent())
                 .collect(Collectors.toSet());
     }
 
-    private Order ofThisNode(WantedSet set, Optional<OrderTurn> turn) {
+    private Order ofThisNode(WantedSet set, Optional<EarliestOrderTime> turn) {
         NameSet names = set.names();
         if (turn.isEmpty()) {
             return new Order(
@@ -88,7 +88,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
 
     private String stateAt(OrderReport peer, NameSet names) {
 
-        OrderTurn limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
+        EarliestOrderTime limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
         return peer.activity(names, now)
                 .orElse(peer.node() + " requests it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }

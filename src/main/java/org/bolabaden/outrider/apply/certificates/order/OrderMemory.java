@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
 final class OrderMemory {
     private static final Duration CLOCK_SLACK = Duration.ofHours(1);
     // This limits how much history a peer can make this node keep and pass on.
-    private static final int MOST_SETS = 1_000;
+    private static final int MAX_SETS = 1_000;
 
     private final NodeName node;
     private final Map<NameSet, IssueHistory> history;
@@ -37,7 +37,7 @@ final class OrderMemory {
     void hear(Map<NameSet, IssueHistory> told, Instant now) {
         told.forEach((names, more) -> {
             IssueHistory recent = more.equals(history.get(names)) ? IssueHistory.EMPTY : recent(more, now);
-            if (!recent.equals(IssueHistory.EMPTY) && (history.size() < MOST_SETS || history.containsKey(names))) {
+            if (!recent.equals(IssueHistory.EMPTY) && (history.size() < MAX_SETS || history.containsKey(names))) {
                 history.merge(names, recent, IssueHistory::merge);
             }
         });

@@ -42,15 +42,16 @@ final class OrderQueue {
      * Returns when this node may order the certificate that it has seen as due since {@code noticed}, allowing for rate
      * limits and for the nodes that go first.
      */
-    OrderTurn turn(Instant noticed) {
-        OrderTurn from = new OrderTurn(noticed, "it is due")
-                .orLater(new OrderTurn(own.historyOf(names).lastIssued().orElse(noticed), "it is due"))
+    EarliestOrderTime turn(Instant noticed) {
+        EarliestOrderTime from = new EarliestOrderTime(noticed, "it is due")
+                .orLater(new EarliestOrderTime(own.historyOf(names).lastIssued().orElse(noticed), "it is due"))
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE));
         if (input.peerHasBetter(names, now)) {
-            from = new OrderTurn(from.at().plus(OrderClaim.PATIENCE), "a peer has it, and this node fetches it");
+            from = new EarliestOrderTime(
+                    from.at().plus(OrderClaim.PATIENCE), "a peer has it, and this node fetches it");
         }
         List<OrderReport> ahead = ahead();
-        OrderTurn mine = new OrderTurn(
+        EarliestOrderTime mine = new EarliestOrderTime(
                 from.at().plus(step(from.at()).multipliedBy(ahead.size())),
                 ahead.isEmpty() || from.at().isAfter(now)
                         ? from.state()
@@ -59,14 +60,14 @@ final class OrderQueue {
     }
 
     /** Returns when this node may order a certificate whose renewal an operator has forced here. */
-    OrderTurn forcedTurn() {
-        return afterRivals(new OrderTurn(now, "its renewal was asked for")
+    EarliestOrderTime forcedTurn() {
+        return afterRivals(new EarliestOrderTime(now, "its renewal was asked for")
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.FORCED)));
     }
 
     /** Returns when this node may repeat the self-test of a refused order, which it wants to do at the given time. */
     Instant retestAt(Instant wanted) {
-        OrderTurn mine = new OrderTurn(wanted, "")
+        EarliestOrderTime mine = new EarliestOrderTime(wanted, "")
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.CHANGED));
         return afterRivals(ownRetry().map(mine::orLater).orElse(mine)).at();
     }
@@ -82,10 +83,10 @@ final class OrderQueue {
                         .isPresent());
     }
 
-    private OrderTurn afterRivals(OrderTurn mine) {
+    private EarliestOrderTime afterRivals(EarliestOrderTime mine) {
         return input.peers().stream()
                 .flatMap(peer -> peer.claimOf(names, now).stream()
-                        .map(claim -> new OrderTurn(
+                        .map(claim -> new EarliestOrderTime(
                                 Times.greatest(claim.end(), mine.at()),
                                 peer.activity(names, now).orElse(""))))
                 .findFirst()
@@ -125,10 +126,10 @@ final class OrderQueue {
                 .orElse(STEP_IF_MISSING);
     }
 
-    private Optional<OrderTurn> ownRetry() {
+    private Optional<EarliestOrderTime> ownRetry() {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
-            return new OrderTurn(
+            return new EarliestOrderTime(
                     Times.greatest(failure.at().plus(wait), failure.retryAfter()), "this node waits after a failure");
         });
     }

@@ -39,14 +39,14 @@ record OrderReportJson(
         implements JsonRecord {
     private static final Pattern THUMBPRINT = Pattern.compile("[A-Za-z0-9_-]{43}");
     private static final int LONGEST_TEXT = 500;
-    private static final int MOST_CLAIMED = 100;
+    private static final int MAX_CLAIMED = 100;
     private static final long LAST_SECOND = 100_000_000_000L;
     // Limits the certificates listed in the report to peers, to keep it small. Peers do not wait for this node to order
     // one that is left out.
-    private static final int MOST_SETS = 300;
+    private static final int MAX_SETS = 300;
     // Only this many failures include their texts, or the report would be too large. The others keep their count and
     // times.
-    private static final int MOST_TEXTS = 50;
+    private static final int MAX_TEXTS = 50;
 
     record Claimed(long since, boolean begun, List<ClaimedSet> sets, Optional<Boolean> port) {
         static Claimed of(OrderClaim claim) {
@@ -65,14 +65,14 @@ record OrderReportJson(
         OrderClaim toClaim() {
             Map<NameSet, String> findings = new HashMap<>();
             sets.stream()
-                    .limit(MOST_CLAIMED)
+                    .limit(MAX_CLAIMED)
                     .forEach(one -> one.finding()
                             .ifPresent(text -> findings.put(set(one.names()), PrintableText.line(text, LONGEST_TEXT))));
             return new OrderClaim(
                     instant(since),
                     begun,
                     sets.stream()
-                            .limit(MOST_CLAIMED)
+                            .limit(MAX_CLAIMED)
                             .map(one -> new WantedSet(set(one.names()), one.dns()))
                             .toList(),
                     findings,
@@ -157,12 +157,12 @@ record OrderReportJson(
         Map<String, Failure> stuck = new LinkedHashMap<>();
         report.stuck().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .limit(MOST_SETS)
-                .forEach(one -> stuck.put(text(one.getKey()), Failure.of(one.getValue(), stuck.size() < MOST_TEXTS)));
+                .limit(MAX_SETS)
+                .forEach(one -> stuck.put(text(one.getKey()), Failure.of(one.getValue(), stuck.size() < MAX_TEXTS)));
         Set<FailedOrder> latest = report.history().values().stream()
                 .flatMap(known -> known.refusal().stream())
                 .sorted(FailedOrder.BY_TIME.reversed())
-                .limit(MOST_TEXTS)
+                .limit(MAX_TEXTS)
                 .collect(Collectors.toSet());
         Map<String, History> history = new LinkedHashMap<>();
         new TreeMap<>(report.history()).forEach((set, known) -> history.put(text(set), History.of(known, latest)));
@@ -172,7 +172,7 @@ record OrderReportJson(
                 report.thumbprint(),
                 report.able().stream()
                         .sorted()
-                        .limit(MOST_SETS)
+                        .limit(MAX_SETS)
                         .map(OrderReportJson::text)
                         .toList(),
                 report.claim().map(Claimed::of),

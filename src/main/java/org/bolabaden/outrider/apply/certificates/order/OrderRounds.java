@@ -36,9 +36,9 @@ final class OrderRounds {
     private static final int INTERVALS_FOR_UNKNOWN_PEERS = 30;
 
     // This many orders may be under way, each with a thread.
-    private static final int MOST_UNDER_WAY = 50;
+    private static final int MAX_UNDER_WAY = 50;
     // Orders that are likely to take long leave room for those whose self-test has passed.
-    private static final int MOST_DOUBTFUL = 40;
+    private static final int MAX_DOUBTFUL = 40;
 
     private final FleetCertificates fleet;
     private final ChallengeClients challengeTypes;
@@ -75,7 +75,7 @@ final class OrderRounds {
      *
      * @param path how a challenge gets through this node's Traefik
      */
-    Duration round(OrderDesk desk, NodeSettings settings, ChallengePath path) throws InterruptedException {
+    Duration round(OrderCoordinator desk, NodeSettings settings, ChallengePath path) throws InterruptedException {
         if (awaitsPeers(settings.peers().interval())) {
             return SECOND;
         }
@@ -114,7 +114,7 @@ final class OrderRounds {
         validations.cancelAll();
     }
 
-    private void removeLeftovers(OrderDesk desk, NodeSettings settings) throws InterruptedException {
+    private void removeLeftovers(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
         // The records of the orders that are under way are noted too.
         if (nextCleaning.hasPassed()
                 && validations.isEmpty()
@@ -142,7 +142,7 @@ final class OrderRounds {
      * Fetches the authority's time. Returns false if the authority does not answer, which fails the orders that are
      * due.
      */
-    private boolean confirmTime(OrderDesk desk) {
+    private boolean confirmTime(OrderCoordinator desk) {
         try {
             desk.watch().askTime();
             desk.book().confirmed(desk.watch().now());
@@ -158,8 +158,8 @@ final class OrderRounds {
     }
 
     /** Announces the work that is due, if that is needed, and returns the announced certificates that are this node's to order. */
-    private List<WantedSet> claim(OrderDesk desk, NodeSettings settings) throws InterruptedException {
-        OrderBook book = desk.book();
+    private List<WantedSet> claim(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
+        OrderPlanner book = desk.book();
         Optional<OrderClaim> before = book.report().claim();
         if ((book.needsClaim(desk.watch().now()) || desk.watch().isTimeOld())
                 && confirmTime(desk)
@@ -184,13 +184,13 @@ final class OrderRounds {
                 : settings.peers().interval().multipliedBy(2).plusMillis(500);
     }
 
-    private void publishClaims(OrderDesk desk) {
+    private void publishClaims(OrderCoordinator desk) {
         desk.refresh();
         claimsChanged.run();
     }
 
     /** Finishes one order whose validation has ended. Returns false if there is none. */
-    private boolean finishOne(OrderDesk desk) throws InterruptedException {
+    private boolean finishOne(OrderCoordinator desk) throws InterruptedException {
         Optional<Map.Entry<NameSet, Validation>> ended = validations.takeEnded();
         if (ended.isPresent()) {
             attempt(ended.get().getKey(), desk).finish(ended.get().getValue());
@@ -203,14 +203,13 @@ final class OrderRounds {
      * Places the order of one certificate that is ready for it. Returns false if none is ready. A name that has passed its self-test goes
      * first, because it needs no DNS provider, which may be slow to fail. One that has failed its test goes last.
      */
-    private boolean placeOne(List<WantedSet> claimed, OrderDesk desk, NodeSettings settings, ChallengePath path)
+    private boolean placeOne(List<WantedSet> claimed, OrderCoordinator desk, NodeSettings settings, ChallengePath path)
             throws InterruptedException {
         Set<NameSet> underWay = desk.book().underWay();
         Optional<WantedSet> next = claimed.stream()
                 .filter(set -> !underWay.contains(set.names()))
                 .filter(set -> set.byDns() || tests.result(set.names()).isPresent())
-                .filter(set ->
-                        underWay.size() < (set.byDns() || hasFailedItsTest(set) ? MOST_DOUBTFUL : MOST_UNDER_WAY))
+                .filter(set -> underWay.size() < (set.byDns() || hasFailedItsTest(set) ? MAX_DOUBTFUL : MAX_UNDER_WAY))
                 .min(Comparator.comparing(this::hasFailedItsTest).thenComparing(WantedSet::byDns));
         if (next.isEmpty() || (hasFailedItsTest(next.get()) && tests.expectsPass())) {
             return false;
@@ -238,7 +237,7 @@ final class OrderRounds {
         return new HttpAnswers(test, path.obstacle(), takeover);
     }
 
-    private void afterStep(NameSet names, OrderDesk desk) {
+    private void afterStep(NameSet names, OrderCoordinator desk) {
         if (desk.book().report().claim().isEmpty()) {
             dropAll();
         } else if (!desk.book().underWay().contains(names)) {
@@ -252,11 +251,11 @@ final class OrderRounds {
         return tests.result(set.names()).flatMap(SelfTestResult::failure).isPresent();
     }
 
-    private OrderAttempt attempt(NameSet names, OrderDesk desk) {
+    private OrderAttempt attempt(NameSet names, OrderCoordinator desk) {
         return new OrderAttempt(names, desk, fleet, events);
     }
 
-    private List<KeyedCertificate> ordered(OrderDesk desk) {
+    private List<KeyedCertificate> ordered(OrderCoordinator desk) {
         Set<NameSet> able = desk.book().report().able();
         return fleet.held().stream()
                 .filter(one -> one.facts().origin().method() == CertificateOrigin.Method.ORDERED)
@@ -264,7 +263,7 @@ final class OrderRounds {
                 .toList();
     }
 
-    private static Duration pause(OrderDesk desk, Duration longest) {
+    private static Duration pause(OrderCoordinator desk, Duration longest) {
         Instant now = desk.watch().now();
         return desk.book().work(now).values().stream()
                 .map(at -> Times.greatest(SECOND, Duration.between(now, at)))

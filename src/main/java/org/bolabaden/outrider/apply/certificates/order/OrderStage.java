@@ -58,7 +58,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final Worker orderer;
     private final Worker follower;
     private volatile Optional<Configuration> running = Optional.empty();
-    private volatile Optional<OrderDesk> desk = Optional.empty();
+    private volatile Optional<OrderCoordinator> desk = Optional.empty();
     private volatile boolean working;
     // Only the ordering thread sets this field.
     private volatile Optional<OrderRounds> rounds = Optional.empty();
@@ -145,7 +145,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     /**
      * Orders the certificates that are due, and returns the pause until the next round. Only this thread replaces the
-     * {@link OrderDesk} when the settings change, so that this never happens while a certificate is issued.
+     * {@link OrderCoordinator} when the settings change, so that this never happens while a certificate is issued.
      */
     private Duration order() throws InterruptedException {
         Configuration now = running.orElseThrow();
@@ -153,8 +153,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
         if (settings.isEmpty()
                 ? desk.isPresent()
                 : desk.filter(open -> open.isFor(settings.get())).isEmpty()) {
-            desk = settings.map(other ->
-                    new OrderDesk(now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
+            desk = settings.map(other -> new OrderCoordinator(
+                    now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
             clock.set(Optional.empty());
             rounds.ifPresent(OrderRounds::dropAll);
             follower.wake();
@@ -190,17 +190,17 @@ public final class OrderStage implements Stage, CertificateOrderer {
     }
 
     private Duration follow() throws InterruptedException {
-        Optional<OrderDesk> open = desk;
-        open.ifPresentOrElse(OrderDesk::refresh, () -> fleet.publish(CertificateReport.NO_ORDERS));
+        Optional<OrderCoordinator> open = desk;
+        open.ifPresentOrElse(OrderCoordinator::refresh, () -> fleet.publish(CertificateReport.NO_ORDERS));
         Configuration now = running.orElseThrow();
         challengeRoute.keep(
                 now,
                 path(now),
-                open.map(OrderDesk::book)
+                open.map(OrderCoordinator::book)
                         .map(book ->
                                 OpenChallenges.of(book.report(), book.input().peers()))
                         .orElseGet(TreeMap::new),
-                open.map(OrderDesk::book)
+                open.map(OrderCoordinator::book)
                         .filter(book -> OpenChallenges.needPort(
                                 book.report(), book.input().peers()))
                         .isPresent());

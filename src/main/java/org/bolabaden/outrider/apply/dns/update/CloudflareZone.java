@@ -32,7 +32,7 @@ final class CloudflareZone implements Zone {
     private static final int PER_PAGE = 100;
     // A name with more pages of records cannot be one of Outrider's. The limit also ends the paging of a server that
     // never stops.
-    private static final int MOST_PAGES = 100;
+    private static final int MAX_PAGES = 100;
     private static final int AUTOMATIC_TTL = 1;
 
     private final Cloudflare settings;
@@ -81,7 +81,7 @@ final class CloudflareZone implements Zone {
 
     private List<JsonNode> pages(ProviderCredentials secrets, String path) throws ZoneException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
-        for (int page = 1; page <= MOST_PAGES; page++) {
+        for (int page = 1; page <= MAX_PAGES; page++) {
             JsonNode answer = call(secrets, HttpMethod.GET, path + "&per_page=" + PER_PAGE + "&page=" + page, "");
             answer.path("result").forEach(all::add);
             if (page >= answer.path("result_info").path("total_pages").asInt(1)) {
@@ -89,7 +89,7 @@ final class CloudflareZone implements Zone {
             }
         }
         throw ZoneException.because(
-                "Cloudflare: there are more than " + MOST_PAGES + " pages of records, expected fewer");
+                "Cloudflare: there are more than " + MAX_PAGES + " pages of records, expected fewer");
     }
 
     @Override

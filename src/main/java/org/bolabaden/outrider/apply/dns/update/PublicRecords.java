@@ -12,7 +12,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.Namesakes;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNames;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
@@ -41,7 +41,7 @@ public final class PublicRecords implements Stage {
     private final DnsCounts counts;
     // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
     // with an earlier address is not taken for another machine's.
-    private final Namesakes namesakes = new Namesakes();
+    private final DuplicateNodeNames namesakes = new DuplicateNodeNames();
     private volatile @Nullable RecordUpdater updater;
 
     /**

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.Namesakes;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNames;
 import org.bolabaden.outrider.apply.dns.ProviderBackoff;
 import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
@@ -42,7 +42,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private static final int INTERVALS_AN_ADDRESS_HOLDS = 5;
     // Another node is assumed to need at least this long between readings of the zone. With a short interval, the
     // reading itself takes longer than the pause.
-    private static final Duration LEAST_REST_OF_OTHERS = Duration.ofSeconds(3);
+    private static final Duration MIN_REST_OF_OTHERS = Duration.ofSeconds(3);
     private static final double SPREAD = 0.1;
 
     private final DnsSettings settings;
@@ -62,7 +62,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     /** The collaborators of a {@link RecordUpdater}. */
     record Tools(
             Zone zone,
-            Namesakes namesakes,
+            DuplicateNodeNames namesakes,
             AddressFinder finder,
             Optional<ProxyHealthCheck> edge,
             UnservedRecords unserved,
@@ -152,7 +152,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
      * a half times the pause between readings of the zone, assuming the same settings.
      */
     private Duration timeToAnswer() {
-        Duration rest = Collections.max(List.of(settings.interval(), leastPause(), LEAST_REST_OF_OTHERS));
+        Duration rest = Collections.max(List.of(settings.interval(), leastPause(), MIN_REST_OF_OTHERS));
         return rest.plus(rest.dividedBy(2));
     }
 

@@ -9,10 +9,10 @@ import java.util.Deque;
  * across all nodes and tools. One node uses at most a quarter of that, and all idle nodes together at most half.
  */
 final class RequestBudget {
-    static final int CLOUDFLARE_MOST = 300;
+    static final int CLOUDFLARE_MAX = 300;
     static final Duration CLOUDFLARE_WINDOW = Duration.ofMinutes(5);
 
-    private static final int FLEET_MOST = 600;
+    private static final int FLEET_MAX = 600;
 
     private final int most;
     private final long window;
@@ -25,7 +25,7 @@ final class RequestBudget {
 
     /** Returns the time over which the whole fleet must spread this many requests. */
     static Duration shared(long requests) {
-        return CLOUDFLARE_WINDOW.multipliedBy(requests).dividedBy(FLEET_MOST);
+        return CLOUDFLARE_WINDOW.multipliedBy(requests).dividedBy(FLEET_MAX);
     }
 
     /** Waits until a request may be made, and counts it. */

@@ -29,7 +29,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
             List.of(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(2)));
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final int MOST_SERVERS = 13;
+    private static final int MAX_SERVERS = 13;
 
     /**
      * Waits until every server that answers has all the records, or the time is over, and then for the margin.
@@ -38,13 +38,13 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
      * @param refusals how many orders in a row may have failed for a missing record
      * @return the servers that answer and still lack a record
      */
-    public List<String> await(ZoneTexts zone, List<ZoneTexts.Text> texts, boolean hurried, int refusals)
+    public List<String> await(TxtRecords zone, List<TxtRecords.Text> texts, boolean hurried, int refusals)
             throws InterruptedException {
         Deadline end = Deadline.after(longest);
         Deadline endIfUnseen = hurried ? Deadline.after(blind) : end;
         List<String> lacking = new ArrayList<>(zone.nameServers(texts.getFirst().name()).stream()
                 .filter(HostName::isValid)
-                .limit(MOST_SERVERS)
+                .limit(MAX_SERVERS)
                 .toList());
         boolean seen = dropThoseThatHave(texts, lacking);
         while (seen ? !lacking.isEmpty() && !end.hasPassed() : !endIfUnseen.hasPassed()) {
@@ -58,7 +58,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
     }
 
     /** Removes the servers that have all records or cannot be queried. Returns true if one has them. */
-    private boolean dropThoseThatHave(List<ZoneTexts.Text> texts, List<String> hosts) {
+    private boolean dropThoseThatHave(List<TxtRecords.Text> texts, List<String> hosts) {
         boolean seen = false;
         for (String host : List.copyOf(hosts)) {
             try {
@@ -73,8 +73,8 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         return seen;
     }
 
-    private static boolean hasAll(NameServer server, List<ZoneTexts.Text> texts) throws IOException {
-        for (ZoneTexts.Text text : texts) {
+    private static boolean hasAll(NameServer server, List<TxtRecords.Text> texts) throws IOException {
+        for (TxtRecords.Text text : texts) {
             if (!has(server, text)) {
                 return false;
             }
@@ -82,7 +82,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         return true;
     }
 
-    private static boolean has(NameServer server, ZoneTexts.Text text) throws IOException {
+    private static boolean has(NameServer server, TxtRecords.Text text) throws IOException {
         WireMessage.Answer answer = server.query(text.name(), WireRecord.TXT, Optional.empty());
         // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
         if (answer.rcode() != 0 && !NameServer.words(answer.rcode()).equals("NXDOMAIN")) {

@@ -21,7 +21,7 @@ record WildcardAliases(UpdatedZone zone) {
     private static final int TTL = 10;
 
     /** Adds the aliases that the text needs, from the top down. Call it before the text is added. */
-    void add(ZoneTexts.Text text) throws IOException {
+    void add(TxtRecords.Text text) throws IOException {
         List<String> hidden = new ArrayList<>();
         for (String name : above(text)) {
             // The marks are read twice, because another node may add or remove its aliases between two queries.
@@ -53,7 +53,7 @@ record WildcardAliases(UpdatedZone zone) {
     }
 
     /** Removes the aliases that no other text needs, from the bottom up. Call it after the text is removed. */
-    void remove(ZoneTexts.Text text) throws IOException {
+    void remove(TxtRecords.Text text) throws IOException {
         for (String name : above(text)) {
             WireRecord mark = mark(name, text);
             List<WireRecord> all = List.of(
@@ -67,14 +67,14 @@ record WildcardAliases(UpdatedZone zone) {
     }
 
     /** Returns the names between the text's and the zone's, the longest first. */
-    private List<String> above(ZoneTexts.Text text) {
+    private List<String> above(TxtRecords.Text text) {
         return CloudflareZone.above(text.name()).stream()
                 .skip(1)
                 .filter(name -> name.endsWith("." + zone.zone()))
                 .toList();
     }
 
-    private static WireRecord mark(String name, ZoneTexts.Text text) {
+    private static WireRecord mark(String name, TxtRecords.Text text) {
         return WireRecord.text(MARKS + name, MARK + text.value(), TTL);
     }
 

@@ -21,7 +21,7 @@ public interface Zone {
                         cloudflare,
                         environment,
                         web,
-                        new RequestBudget(RequestBudget.CLOUDFLARE_MOST, RequestBudget.CLOUDFLARE_WINDOW));
+                        new RequestBudget(RequestBudget.CLOUDFLARE_MAX, RequestBudget.CLOUDFLARE_WINDOW));
             case DnsSettings.Rfc2136 server ->
                 new Rfc2136Zone(server, (int) settings.ttl().toSeconds());
         };

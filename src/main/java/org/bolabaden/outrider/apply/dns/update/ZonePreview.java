@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.Namesakes;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNames;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.HttpCaller;
@@ -46,7 +46,8 @@ public final class ZonePreview {
                 zone,
                 settings.names(),
                 situation.wanted(node, settings, addresses),
-                (wanted, observed) -> new Namesakes().plan(wanted, observed, Instant.now(), settings.interval()));
+                (wanted, observed) ->
+                        new DuplicateNodeNames().plan(wanted, observed, Instant.now(), settings.interval()));
         return new DnsStatus(
                 zone.toString(), sets, Optional.of(Instant.now()), Optional.empty(), Optional.empty(), edge);
     }

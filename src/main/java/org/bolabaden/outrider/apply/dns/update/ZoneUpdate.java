@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.dns.ZoneRecord;
 record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
     // Limits how often one update reads the zone. A withdrawal needs three readings: before marking the record as
     // leaving, before deleting it, and to confirm. The rest allows for concurrent changes by other nodes.
-    private static final int MOST_READINGS = 10;
+    private static final int MAX_READINGS = 10;
 
     /** Computes the changes from the desired and the observed records. */
     interface Planning {
@@ -41,7 +41,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
      */
     List<DnsStatus.OfSet> run() throws ZoneException, InterruptedException {
         Optional<ZoneException> conflict = Optional.empty();
-        for (int reading = 0; reading < MOST_READINGS; reading++) {
+        for (int reading = 0; reading < MAX_READINGS; reading++) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("these records are no longer managed");
             }

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.Handling;
-import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerHandling;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -89,7 +89,7 @@ public record DesiredState(List<Pool> pools) {
             Weight initialWeight,
             boolean backup,
             boolean followed,
-            Handling handling) {
+            ServerHandling handling) {
 
         public boolean ready() {
             return admin == Admin.READY;
@@ -111,11 +111,12 @@ public record DesiredState(List<Pool> pools) {
                     initialWeight,
                     backup,
                     false,
-                    Handling.of(Order.SERVE_AS_IF_UP));
+                    ServerHandling.of(Order.SERVE_AS_IF_UP));
         }
 
         Server leftToHaproxy() {
-            Handling left = new Handling(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
+            ServerHandling left =
+                    new ServerHandling(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
             return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, followed, left);
         }
 
@@ -153,7 +154,7 @@ public record DesiredState(List<Pool> pools) {
                 members);
         return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
                 .filter(pool -> !pool.handWritten() || !pool.servers().isEmpty())
-                .map(pool -> LastServers.kept(pool, actual, members))
+                .map(pool -> LastServerGuard.kept(pool, actual, members))
                 .toList());
     }
 

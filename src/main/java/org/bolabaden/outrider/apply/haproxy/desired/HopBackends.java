@@ -17,11 +17,11 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.HopShare;
+import org.bolabaden.outrider.plan.HopWeight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.plan.SharePool;
+import org.bolabaden.outrider.plan.SpilloverPool;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -42,7 +42,7 @@ final class HopBackends {
         return new ServerRef(pool, owner.node().value());
     }
 
-    /** Returns the copy behind each server of the {@link SharePool}s that HAProxy has. */
+    /** Returns the copy behind each server of the {@link SpilloverPool}s that HAProxy has. */
     static Map<ServerRef, BackendId> sharing(Collection<Service> services, Set<String> present) {
         Map<ServerRef, BackendId> copies = new HashMap<>();
         for (Service service : services) {
@@ -62,7 +62,7 @@ final class HopBackends {
         return plan.services().values().stream()
                 .flatMap(service -> Stream.concat(
                         pooled(service.service()).map(variant -> pool(service, variant, targets, actual)),
-                        SharePool.of(service, plan.forwarding()).map(share -> pool(service, share, actual))))
+                        SpilloverPool.of(service, plan.forwarding()).map(share -> pool(service, share, actual))))
                 .filter(pool -> !pool.servers().isEmpty());
     }
 
@@ -78,11 +78,11 @@ final class HopBackends {
         return present(
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())
-                        .map(target -> server(plan, name, target, HopShare.of(target.node(), plan, variant))),
+                        .map(target -> server(plan, name, target, HopWeight.of(target.node(), plan, variant))),
                 actual);
     }
 
-    private static DesiredState.Pool pool(ServicePlan plan, SharePool pool, ActualState actual) {
+    private static DesiredState.Pool pool(ServicePlan plan, SpilloverPool pool, ActualState actual) {
         return present(
                 pool.servers().stream().map(one -> server(plan, pool.name(), one.target(), one.share())), actual);
     }
@@ -93,7 +93,8 @@ final class HopBackends {
         return new DesiredState.Pool(servers, List.of(), false, false);
     }
 
-    private static DesiredState.Server server(ServicePlan plan, String pool, Forwarding.Target target, HopShare share) {
+    private static DesiredState.Server server(
+            ServicePlan plan, String pool, Forwarding.Target target, HopWeight share) {
         ServiceName service = plan.service().name();
         return new DesiredState.Server(
                 new ServerRef(pool, target.node().value()),

@@ -33,7 +33,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 public final class UserWrittenBackends {
     // The algorithms that spread sessions by weight alone. The others keep a client on one server, or have an order.
     private static final Set<String> SPREADING = Set.of("roundrobin", "leastconn", "random");
-    private static final Weight LEAST = new Weight(1);
+    private static final Weight MIN = new Weight(1);
 
     private final List<Found> servers;
     private final boolean spreads;
@@ -141,7 +141,7 @@ public final class UserWrittenBackends {
             return plan.backend().followed().isPresent() && listed.value() == 0 ? written : Weight.ZERO;
         }
         if (standsBy(server)) {
-            return LEAST;
+            return MIN;
         }
         return localFirst || registryTells ? listed : written;
     }
@@ -170,7 +170,7 @@ public final class UserWrittenBackends {
     private static boolean hasOperatorsWeight(Found server) {
         int weight = server.state().weight();
         return server.foreign()
-                && weight > LEAST.value()
+                && weight > MIN.value()
                 && weight != server.plan().backend().weight().value();
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public record BindAddress(String host, boolean ipv6, int port) {
     // Larger port ranges are skipped: they are hardly real, and trying them would take some hundred milliseconds.
-    private static final int MOST_PORTS = 1_000;
+    private static final int MAX_PORTS = 1_000;
     private static final Pattern BIND = Pattern.compile("\\s*bind\\s+(.*)");
     private static final Pattern ADDRESS =
             Pattern.compile("(?:(ipv4|ipv6|tcp|tcp4|tcp6)@)?(.*):([0-9]{1,5})(?:-([0-9]{1,5}))?");
@@ -62,7 +62,7 @@ public record BindAddress(String host, boolean ipv6, int port) {
         String host = matcher.group(2).replace("[", "").replace("]", "");
         int first = Integer.parseInt(matcher.group(3));
         int last = matcher.group(4) == null ? first : Integer.parseInt(matcher.group(4));
-        if (!HOST.matcher(host).matches() || first < 1 || last > 65_535 || last - first >= MOST_PORTS) {
+        if (!HOST.matcher(host).matches() || first < 1 || last > 65_535 || last - first >= MAX_PORTS) {
             return List.of();
         }
         boolean ipv6 = host.indexOf(':') >= 0 || family.endsWith("6");

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.settings.Proxy;
  * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program
  * holds, and a port that is bound twice. HAProxy would try for 2 s and then go on with its old file.
  *
- * <p>Each address that the files on disk do not bind yet is tried by {@link BindTrials}, unless HAProxy runs in
+ * <p>Each address that the files on disk do not bind yet is tried by {@link BindProbes}, unless HAProxy runs in
  * another network namespace.
  */
 public final class BindCheck implements OutputCheck {
@@ -43,7 +43,7 @@ public final class BindCheck implements OutputCheck {
         List<String> problems = new ArrayList<>();
         Set<BindAddress> known = onDisk(ours);
         Map<BindAddress, Path> seen = new HashMap<>();
-        BindTrials trials = new BindTrials();
+        BindProbes trials = new BindProbes();
         boolean sameNetwork = network.isOurs();
         for (Candidate candidate : ours) {
             Path output = candidate.template().output();

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.observe.ProgramOutput;
 
 /** Turns HAProxy's log about a configuration into error lines for operators. Pure. */
 public final class HaproxyLog {
-    private static final int MOST_FAULTS = 10;
+    private static final int MAX_FAULTS = 10;
     private static final int LONGEST_FAULT = 500;
     private static final Pattern ALERT = Pattern.compile("\\[ALERT]\\s*(?:\\([0-9]+\\)\\s*)?: (?:config : )?(.*)");
     private static final Pattern PLACE = Pattern.compile("(?:[Pp]arsing )?\\[([^\\]]+):([0-9]+)]\\s?:? (.*)");
@@ -33,7 +33,7 @@ public final class HaproxyLog {
                 .filter(text -> !ECHO.matcher(text).matches())
                 .map(text -> shown(text, paths))
                 .distinct()
-                .limit(MOST_FAULTS)
+                .limit(MAX_FAULTS)
                 .toList();
     }
 

@@ -34,7 +34,7 @@ public final class RenderingContext {
     private static final Path IPV6 = Path.of("/proc/self/net/if_inet6");
 
     private final HaproxyNetwork network;
-    private final HeldPorts held;
+    private final OccupiedPorts held;
 
     /**
      * Creates the context without reading anything.
@@ -44,7 +44,7 @@ public final class RenderingContext {
      */
     public RenderingContext(Supplier<OptionalLong> worker, EventSink events) {
         this.network = new HaproxyNetwork(worker);
-        this.held = new HeldPorts(network, events);
+        this.held = new OccupiedPorts(network, events);
     }
 
     /** Adds the user's settings and the IPv6 facts to the model, and leaves out the ports that other programs hold. */

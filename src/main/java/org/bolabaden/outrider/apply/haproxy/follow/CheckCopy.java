@@ -6,18 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.cfg.CertainChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
+import org.bolabaden.outrider.apply.haproxy.cfg.CopyableChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.HaproxyCheckKeys;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerOptions;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.CheckText;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Copies one of the {@link CertainChecks} for each server that Outrider can reach as HAProxy's check does. Not thread-safe. */
+/** Copies one of the {@link CopyableChecks} for each server that Outrider can reach as HAProxy's check does. Not thread-safe. */
 final class CheckCopy {
     private final Draft draft = new Draft();
     private final Map<List<Object>, Optional<Check>> made = new HashMap<>();
@@ -26,7 +26,7 @@ final class CheckCopy {
     private final boolean bareConnect;
 
     CheckCopy(ProxySection check) {
-        HaproxyCheckKeys.take(check, new UnreadLines(check), false, draft);
+        HaproxyCheckKeys.take(check, new UnhandledLines(check), false, draft);
         bareConnect = check.lines().stream().anyMatch(line -> line.text().endsWith("-check connect"));
         httpVersion = check.lines().stream()
                 .map(line -> line.word(0).equals("option") ? line.word(4) : line.after("ver"))

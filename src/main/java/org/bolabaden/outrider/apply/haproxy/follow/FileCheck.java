@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
-import org.bolabaden.outrider.apply.haproxy.cfg.CertainChecks;
+import org.bolabaden.outrider.apply.haproxy.cfg.CopyableChecks;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
 import org.bolabaden.outrider.apply.haproxy.cfg.ServerOptions;
-import org.bolabaden.outrider.apply.haproxy.cfg.UnreadLines;
+import org.bolabaden.outrider.apply.haproxy.cfg.UnhandledLines;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.WireProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
@@ -40,7 +40,7 @@ final class FileCheck {
         copy = certain.map(CheckCopy::new);
         clientPorts =
                 binds.stream().map(bind -> bind.address().port()).distinct().toList();
-        UnreadLines lines = new UnreadLines(section);
+        UnhandledLines lines = new UnhandledLines(section);
         timeout = lines.takeLast("timeout check .+").map(line -> line.word(2));
         checksTls = lines.takeLast("option ssl-hello-chk|(http|tcp)-check connect(?!.* (port|addr) ).* ssl( .*)?")
                 .isPresent();
@@ -67,7 +67,7 @@ final class FileCheck {
         Map<String, List<HaproxyFrontends.Bind>> binds = HaproxyFrontends.parse(text);
         // A file without defaults may be one of several that HAProxy has loaded.
         List<ProxySection> sections = ProxySection.of(RARE_ESCAPE.matcher(text).replaceAll("\\$"), false);
-        Map<String, ProxySection> certain = changed ? Map.of() : CertainChecks.of(sections);
+        Map<String, ProxySection> certain = changed ? Map.of() : CopyableChecks.of(sections);
         return sections.stream()
                 .filter(ProxySection::isBackend)
                 .collect(Collectors.toMap(

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 record FollowedServices(
         Registry registry, List<String> unmatched, List<ServerRef> leftOut, List<ServiceName> unresolved) {
     private static final int LONGEST_NAME = 240;
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     static FollowedServices none(Registry written) {
         return new FollowedServices(written, List.of(), List.of(), List.of());
@@ -158,13 +158,13 @@ record FollowedServices(
         unresolved.forEach(name -> causes.add(ofUnresolved(name.value(), now)));
         if (!leftOut.isEmpty()) {
             String named =
-                    leftOut.stream().limit(MOST_NAMED).map(ServerRef::toString).collect(Collectors.joining(", "));
+                    leftOut.stream().limit(MAX_NAMED).map(ServerRef::toString).collect(Collectors.joining(", "));
             causes.add(new Cause(
                     CauseKind.HAPROXY_DIFFERS,
                     "",
                     Condition.WELL,
                     "some servers are left to HAProxy",
-                    named + (leftOut.size() > MOST_NAMED ? " and " + (leftOut.size() - MOST_NAMED) + " more" : ""),
+                    named + (leftOut.size() > MAX_NAMED ? " and " + (leftOut.size() - MAX_NAMED) + " more" : ""),
                     "Outrider checks and drains only a server that has an IP address and a port of its own.",
                     "",
                     now,

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.apply.haproxy.follow;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
-import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.CheckFailure;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.followed.ProxyReport;
 import org.bolabaden.outrider.health.standby.RoleChecks;
 
 /** Translates what HAProxy's socket shows of a server into a {@link ProxyReport}. Pure. */
-record ProxyReports(ActualState actual, WrittenChecks checks) {
+record ProxyReports(ActualState actual, HaproxyCheckTimings checks) {
     /** Returns the server's report. The last one stays while a running check or a reload hides its details. */
     Optional<ProxyReport> of(ServerRef ref, Optional<ProxyReport> last) {
         return actual.server(ref).map(server -> {

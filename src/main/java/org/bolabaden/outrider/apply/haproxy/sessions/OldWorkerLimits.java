@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.routes.HopNames;
  * Two kinds end all the same:
  *
  * <ul>
- *   <li>those of the oldest workers, while more than {@link #MOST_WORKERS} have sessions. HAProxy's {@code mworker-max-reloads} cannot do
+ *   <li>those of the oldest workers, while more than {@link #MAX_WORKERS} have sessions. HAProxy's {@code mworker-max-reloads} cannot do
  *       that: it counts the reloads that a worker has seen, even if that is the only old one.
  *   <li>those to a server that has been removed or down for {@code RemovedServers.LONGEST_DRAIN}. An old worker learns of neither.
  * </ul>
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.config.registry.routes.HopNames;
  */
 final class OldWorkerLimits {
     /** Each worker holds its own copy of the configuration and the authorities. docs/limits.md states the memory of so many. */
-    static final int MOST_WORKERS = 16;
+    static final int MAX_WORKERS = 16;
 
     private final Map<ServerRef, Long> outSince = new HashMap<>();
 
@@ -57,8 +57,8 @@ final class OldWorkerLimits {
             List<Session> overdue = all.stream()
                     .filter(session -> isOverdue(session.server(), now))
                     .toList();
-            if (overdue.size() < all.size() && ++kept > MOST_WORKERS) {
-                cuts.add(new Cut(worker.getKey(), all, MOST_WORKERS + " younger old workers have sessions too"));
+            if (overdue.size() < all.size() && ++kept > MAX_WORKERS) {
+                cuts.add(new Cut(worker.getKey(), all, MAX_WORKERS + " younger old workers have sessions too"));
             } else if (!overdue.isEmpty()) {
                 cuts.add(new Cut(
                         worker.getKey(),

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.cause.Condition;
  * because the user may want each of them. {@link ServedByHaproxy} reports a server that is missing or out. Pure.
  */
 public final class BackendDifferences {
-    private static final int MOST_LINES = 10;
+    private static final int MAX_LINES = 10;
 
     private final Comparison compared;
     private final Set<String> steered;
@@ -97,9 +97,9 @@ public final class BackendDifferences {
                         ? "HAProxy's backend " + backend + " depends on Outrider"
                         : service + " differs from HAProxy's backend " + backend,
                 "",
-                all.stream().limit(MOST_LINES).map(Difference::found).collect(Collectors.joining("\n"))
-                        + (all.size() > MOST_LINES
-                                ? "\nThere are " + (all.size() - MOST_LINES) + " more differences."
+                all.stream().limit(MAX_LINES).map(Difference::found).collect(Collectors.joining("\n"))
+                        + (all.size() > MAX_LINES
+                                ? "\nThere are " + (all.size() - MAX_LINES) + " more differences."
                                 : ""),
                 all.stream().map(Difference::remedy).distinct().collect(Collectors.joining(" ")),
                 now,

@@ -27,7 +27,7 @@ final class CommandSender {
     private final ApplierListener listener;
     private final RejectedCommands rejected;
     private final ServerAdditions additions;
-    private final HeldServers holds;
+    private final ForcedDownServers holds;
     private final Consumer<Command> carriedOut;
     private final Map<ServerRef, Integer> counted = new HashMap<>();
     private final Set<String> fixedWeights = new HashSet<>();
@@ -41,7 +41,7 @@ final class CommandSender {
             ApplierListener listener,
             RejectedCommands rejected,
             ServerAdditions additions,
-            HeldServers holds,
+            ForcedDownServers holds,
             Consumer<Command> carriedOut) {
         this.socket = socket;
         this.listener = listener;

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.plan.Plan;
@@ -24,7 +24,7 @@ public record Comparison(
         ActualState actual,
         Set<Command> lostAtAKill,
         Map<String, Set<Integer>> ports,
-        WrittenChecks checks,
+        HaproxyCheckTimings checks,
         Set<String> weightedByOthers) {
     Stream<DesiredState.Pool> handWritten() {
         return desired.pools().stream().filter(DesiredState.Pool::handWritten);

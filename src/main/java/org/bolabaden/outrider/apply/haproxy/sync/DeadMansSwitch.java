@@ -36,7 +36,7 @@ final class DeadMansSwitch implements AutoCloseable {
     private static final Pattern OWN_SESSION =
             Pattern.compile("(?m)^(0x[0-9a-f]+): .* fe=GLOBAL .* age=[01]s .*rex=(?:20d|19d23h)");
     // The list of that many sessions has 3 MB. A longer one would delay the next failover.
-    private static final int MOST_SESSIONS = 10_000;
+    private static final int MAX_SESSIONS = 10_000;
     private static final long PATIENCE = Duration.ofSeconds(5).toNanos();
     // One connection waits, one carries Outrider's other commands, and one is the operator's.
     private static final int MIN_FREE_SLOTS = 3;
@@ -87,7 +87,7 @@ final class DeadMansSwitch implements AutoCloseable {
     }
 
     private static boolean canWait(ActualState actual) {
-        return actual.worker().isAtLeast(3, 2) && actual.sessions() <= MOST_SESSIONS;
+        return actual.worker().isAtLeast(3, 2) && actual.sessions() <= MAX_SESSIONS;
     }
 
     private boolean hasRoom(Path file, long now) {

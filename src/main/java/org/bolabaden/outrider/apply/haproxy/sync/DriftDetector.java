@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class DriftDetector {
     private final RejectedCommands rejected;
     private final RemovedServers removed;
-    private final HeldServers holds;
+    private final ForcedDownServers holds;
     private @Nullable Plan proven;
     private DesiredState asProven = new DesiredState(List.of());
 
-    DriftDetector(RejectedCommands rejected, RemovedServers removed, HeldServers holds) {
+    DriftDetector(RejectedCommands rejected, RemovedServers removed, ForcedDownServers holds) {
         this.rejected = rejected;
         this.removed = removed;
         this.holds = holds;

@@ -18,6 +18,6 @@ public record EarlierChanges(Optional<OwnChangesFile> file, boolean upgraded, bo
         return new EarlierChanges(
                 Optional.of(new OwnChangesFile(stateDirectory, events)),
                 upgraded,
-                EarlierRelease.wentByNames(stateDirectory));
+                UpgradeDetector.wentByNames(stateDirectory));
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 final class ListeningPorts {
     private static final Pattern LISTENER = Pattern.compile(" l\\.st=\\S+ fe=(\\S+) .*lport=([0-9]{1,5})");
     // HAProxy 2 lists every connection too, and stops its other threads meanwhile.
-    private static final int MOST_SESSIONS = 1_000;
+    private static final int MAX_SESSIONS = 1_000;
     private static final int ATTEMPTS = 3;
 
     private final RuntimeSocket socket;
@@ -30,7 +30,7 @@ final class ListeningPorts {
     /** Returns the ports by frontend; empty if HAProxy does not show them. */
     Map<String, Set<Integer>> of(ActualState actual) {
         boolean filters = actual.worker().isAtLeast(3, 0);
-        if (attemptsLeft > 0 && (filters || actual.sessions() <= MOST_SESSIONS)) {
+        if (attemptsLeft > 0 && (filters || actual.sessions() <= MAX_SESSIONS)) {
             try {
                 ports = parse(socket.ask(filters ? "show fd l" : "show fd").getFirst());
                 attemptsLeft = 0;

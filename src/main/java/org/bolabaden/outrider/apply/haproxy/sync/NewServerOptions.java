@@ -33,7 +33,7 @@ record NewServerOptions(
     private static final Set<String> TLS_NAMES = Set.of("sni", "check-sni", "verifyhost");
     private static final Set<String> ADDRESSES = Set.of("addr", "agent-addr");
 
-    ServerReach reach() {
+    ServerConnectionOptions reach() {
         Optional<Line> own = configured.servers().stream()
                 .filter(line -> line.name().equals(added.id().serverName()))
                 .findFirst();
@@ -44,40 +44,41 @@ record NewServerOptions(
         if (alike.isEmpty()) {
             return configured.servers().isEmpty()
                     ? alone()
-                    : new ServerReach.Unknown("no other server has a similar URL", ServerOptions.PLAIN);
+                    : new ServerConnectionOptions.Unknown("no other server has a similar URL", ServerOptions.PLAIN);
         }
         List<ServerOptions> patterns = alike.stream().map(this::pattern).toList();
         ServerOptions options = filled(patterns.getFirst());
         if (configured.conditional()) {
-            return new ServerReach.Unknown("the other servers' options depend on an .if", options);
+            return new ServerConnectionOptions.Unknown("the other servers' options depend on an .if", options);
         }
         for (int i = 1; i < patterns.size(); i++) {
             if (!patterns.get(i).equals(patterns.getFirst())) {
-                return new ServerReach.Unknown(difference(alike, patterns, i), options);
+                return new ServerConnectionOptions.Unknown(difference(alike, patterns, i), options);
             }
         }
         return notItsOwn(patterns.getFirst(), patterns.size())
-                .<ServerReach>map(option -> new ServerReach.Unknown(
+                .<ServerConnectionOptions>map(option -> new ServerConnectionOptions.Unknown(
                         "'" + option + "' of " + alike.getFirst().name() + " may apply only to that server", options))
                 .orElseGet(() -> sayable(options));
     }
 
     /** Returns the options for the first server of a backend, which can only come from {@code default-server}. */
-    private ServerReach alone() {
+    private ServerConnectionOptions alone() {
         ServerOptions defaults = ServerOptions.of(configured.defaults());
         ServerOptions options = defaults.has("check")
                 ? defaults
                 : ServerOptions.of(
                         List.of((ServerOptions.PLAIN + " " + defaults).strip().split(" ")));
         return added.tls() && !defaults.has("ssl")
-                ? new ServerReach.Unknown("no default-server line says how its certificate is verified", options)
+                ? new ServerConnectionOptions.Unknown(
+                        "no default-server line says how its certificate is verified", options)
                 : sayable(options);
     }
 
-    private static ServerReach sayable(ServerOptions options) {
+    private static ServerConnectionOptions sayable(ServerOptions options) {
         return options.sayable()
-                ? new ServerReach.LikeNeighbours(options)
-                : new ServerReach.Unknown("an option has a variable, a blank or a quote in it", options);
+                ? new ServerConnectionOptions.LikeNeighbours(options)
+                : new ServerConnectionOptions.Unknown("an option has a variable, a blank or a quote in it", options);
     }
 
     private boolean alike(Line line) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ final class OwnChangesFile implements AutoCloseable {
         }
 
         OwnChange change() {
-            Admin admin = Worded.of(Admin.values(), state)
+            Admin admin = LowerCaseEnum.of(Admin.values(), state)
                     .orElseThrow(() -> new IllegalArgumentException("a state is not ready, drain or maint"));
             return new OwnChange(owner, admin, weight, down);
         }

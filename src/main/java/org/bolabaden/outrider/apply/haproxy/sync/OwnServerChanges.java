@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**

@@ -10,7 +10,7 @@ final class ReadingSchedule {
     // Reading this many servers takes HAProxy some 50 ms in which it answers no client, so more are read less often.
     private static final int SERVERS_PER_PAUSE = 5_000;
     // The pause between readings is bounded, because the metrics drop statistics that are ten seconds old.
-    private static final int MOST_PAUSES = 4;
+    private static final int MAX_PAUSES = 4;
     static final long RETRY = 100 * MILLI;
     // New plans go before a full reading, which takes milliseconds, but may delay it by at most this long.
     private static final long LONGEST_DEFERRAL = 250 * MILLI;
@@ -66,7 +66,7 @@ final class ReadingSchedule {
     }
 
     void readInFull(int servers) {
-        pause = Math.clamp(servers / SERVERS_PER_PAUSE, 1, MOST_PAUSES) * FULL_PASS;
+        pause = Math.clamp(servers / SERVERS_PER_PAUSE, 1, MAX_PAUSES) * FULL_PASS;
         fullPassAt = (isReplaying() ? REPLAY : ticks.inStep(pause)) + ticks.nanos();
         replaysLeft = Math.max(0, replaysLeft - 1);
         pidChecked();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
  * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
  *
- * <p>Stopping it changes no rendered server's state, and gives the {@link HeldServers} back to HAProxy.
+ * <p>Stopping it changes no rendered server's state, and gives the {@link ForcedDownServers} back to HAProxy.
  */
 public final class RuntimeApplier implements Stage {
     private static final long NO_WORKER = 0;
@@ -59,7 +59,7 @@ public final class RuntimeApplier implements Stage {
 
     // Only the applier's thread uses the fields from here on.
     private final ReadingSchedule schedule;
-    private final StartWait startWait;
+    private final StartupGate startWait;
     private @Nullable PendingPlan current;
     private boolean met;
     private long outdated;
@@ -97,7 +97,7 @@ public final class RuntimeApplier implements Stage {
             Ticker ticks) {
         this.ticks = ticks;
         this.schedule = new ReadingSchedule(ticks);
-        this.startWait = new StartWait(socket);
+        this.startWait = new StartupGate(socket);
         this.events = events;
         this.listener = listener;
         this.meeting = meeting;

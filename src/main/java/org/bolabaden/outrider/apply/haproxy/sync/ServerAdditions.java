@@ -99,11 +99,11 @@ final class ServerAdditions {
                 continue;
             }
             switch (known.found().ours() ? unlessByReload(pass.reach(add), actual.worker()) : pass.reach(add)) {
-                case ServerReach.LikeNeighbours like ->
+                case ServerConnectionOptions.LikeNeighbours like ->
                     reached.put(
                             add.server(),
                             add.reached(like.options(), known.found().ours() ? add.initial() : weight(add, actual)));
-                case ServerReach.Unknown unknown -> {
+                case ServerConnectionOptions.Unknown unknown -> {
                     left.add(add.server());
                     boolean lasting = missing.computeIfAbsent(add.server(), first -> plan.sequence()) <= delivered;
                     if (lasting && reported.begins(add.server())) {
@@ -119,9 +119,10 @@ final class ServerAdditions {
      * Keeps a server with a cookie from being added at run time on HAProxy 2, which would refuse it. The reload with
      * the rendered file adds it instead.
      */
-    private static ServerReach unlessByReload(ServerReach reach, WorkerInfo worker) {
+    private static ServerConnectionOptions unlessByReload(ServerConnectionOptions reach, WorkerInfo worker) {
         return reach.options().has("cookie") && worker.version().startsWith("2.")
-                ? new ServerReach.Unknown("HAProxy 2 needs a reload to add a server with a cookie", reach.options())
+                ? new ServerConnectionOptions.Unknown(
+                        "HAProxy 2 needs a reload to add a server with a cookie", reach.options())
                 : reach;
     }
 
@@ -181,7 +182,7 @@ final class ServerAdditions {
         return all;
     }
 
-    private void tell(AddServer add, ServerReach.Unknown unknown, Optional<Backend> backend) {
+    private void tell(AddServer add, ServerConnectionOptions.Unknown unknown, Optional<Backend> backend) {
         Event event = Event.warn("server_not_added")
                 .reason("not added to HAProxy at run time, since its connection options are uncertain: "
                         + unknown.why() + "; write '"
@@ -237,20 +238,21 @@ final class ServerAdditions {
             return Optional.ofNullable(registered(add).get(add.server().server()));
         }
 
-        ServerReach reach(AddServer add) {
+        ServerConnectionOptions reach(AddServer add) {
             ConfiguredServers servers = configured.servers().get(add.server().backend());
             Backend backend = registered(add).get(add.server().server());
             if (servers == null || backend == null) {
-                return new ServerReach.Unknown(
+                return new ServerConnectionOptions.Unknown(
                         "the haproxy.cfg that has this backend is not found (haproxy.config in watcher.yaml says where"
                                 + " it is)",
                         ServerOptions.PLAIN);
             }
-            ServerReach reach = new NewServerOptions(
+            ServerConnectionOptions reach = new NewServerOptions(
                             servers, configured.found().ours(), registered(add), backend, add.host())
                     .reach();
             return configured.found().changed() && !servers.has(add.server().server())
-                    ? new ServerReach.Unknown("haproxy.cfg was changed after HAProxy read it", reach.options())
+                    ? new ServerConnectionOptions.Unknown(
+                            "haproxy.cfg was changed after HAProxy read it", reach.options())
                     : reach;
         }
     }

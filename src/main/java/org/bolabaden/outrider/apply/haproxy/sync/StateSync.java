@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.PlanTranslator;
 import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
-import org.bolabaden.outrider.apply.haproxy.desired.TurnBackends;
-import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
@@ -53,9 +53,9 @@ final class StateSync {
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final ProxyChecks checks = new ProxyChecks();
     private final OwnServerChanges changed;
-    private final HeldServers holds = new HeldServers();
+    private final ForcedDownServers holds = new ForcedDownServers();
     private final UnconfirmedRemovals removals = new UnconfirmedRemovals();
-    private final ReturningChanges returning;
+    private final RestoredChanges returning;
     private final CommandSender sender;
     private final DriftDetector drift;
     private final ConfigurationFiles configuration;
@@ -64,7 +64,7 @@ final class StateSync {
     private final ListeningPorts ports;
     private final PlanTranslator translator = new PlanTranslator(checks);
     private @Nullable ActualState actual;
-    private WrittenChecks written = WrittenChecks.NONE;
+    private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
     private List<String> steered = List.of();
     private long delivered;
     private boolean refused;
@@ -79,7 +79,7 @@ final class StateSync {
             SinglePrimaryListener primaryListener,
             Ticker ticks) {
         this.changed = new OwnServerChanges(configuration.isRendered());
-        this.returning = new ReturningChanges(changed);
+        this.returning = new RestoredChanges(changed);
         this.socket = socket;
         this.ticks = ticks;
         this.configuration = configuration;
@@ -133,7 +133,7 @@ final class StateSync {
         }
         if (before == null || mayHaveOtherFiles(before, now)) {
             changed.follow(configuration.ofUser(now.worker()));
-            written = new WrittenChecks(changed.userFiles());
+            written = new HaproxyCheckTimings(changed.userFiles());
         }
         checks.observe(now);
         removed.read(now, ticks.nanos());
@@ -207,7 +207,7 @@ final class StateSync {
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
-        primaryListener.wanted(exclusive.and(TurnBackends.of(plan)));
+        primaryListener.wanted(exclusive.and(OneAtATimeBackends.of(plan)));
         sender.beginCount();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;
@@ -265,7 +265,7 @@ final class StateSync {
                 ticks.rest(SETTLE_NANOS);
             }
             sent += todo.size();
-            atOurEnd.add(HeldServers.handBackOf(todo, desired, state, changed), state);
+            atOurEnd.add(ForcedDownServers.handBackOf(todo, desired, state, changed), state);
 
             send(todo, state);
             ActualState before = state;
@@ -378,7 +378,7 @@ final class StateSync {
     }
 
     /**
-     * Holds the {@link HeldServers} down a little longer, if that is due.
+     * Holds the {@link ForcedDownServers} down a little longer, if that is due.
      *
      * @return false if HAProxy has to be compared with the plan at once
      */

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
-import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.health.followed.WrittenCheck;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 
 /**
  * Knows the hand-written servers that only Outrider has taken out. Every other server returns by HAProxy's {@code rise}. These return at
@@ -42,7 +42,7 @@ final class UnconfirmedRemovals {
             return new Outage(counted, began, planned || out || failing ? now : ended, out, failed || failing);
         }
 
-        boolean isUnconfirmed(WrittenCheck check, boolean needed) {
+        boolean isUnconfirmed(HaproxyCheckTiming check, boolean needed) {
             Duration length = Duration.ofNanos(ended - began);
             if (needed) {
                 return !failed || length.compareTo(check.longestFall().plus(LAG)) < 0;
@@ -70,7 +70,7 @@ final class UnconfirmedRemovals {
 
     /** Follows the outages, and returns the servers that may be marked up now. */
     Set<ServerRef> ended(
-            DesiredState desired, ActualState actual, WrittenChecks written, ProxyChecks checks, long now) {
+            DesiredState desired, ActualState actual, HaproxyCheckTimings written, ProxyChecks checks, long now) {
         if (outages.isEmpty()) {
             return Set.of();
         }

@@ -11,14 +11,14 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.Handling.Order;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
  * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
  * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
  *
- * <p>A server that fails our checks, or is not the primary, is {@linkplain HeldServers held down} while HAProxy's check
+ * <p>A server that fails our checks, or is not the primary, is {@linkplain ForcedDownServers held down} while HAProxy's check
  * runs on. When our checks pass again, it waits for HAProxy's {@code rise}, but for {@link UnconfirmedRemovals}. A new primary is
  * marked up once, so that a failover does not wait for that check. Maintenance, and drains that Outrider did not set,
  * belong to the operator and stay until the operator ends them.

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
  */
 final class CounterReader {
     // With more moved backends than this, all servers are read in one table, which also keeps the question short.
-    private static final int MOST_BACKENDS = 100;
+    private static final int MAX_BACKENDS = 100;
     private static final Pattern THREAD_GROUPS = Pattern.compile("\nNbThreadGroups: (\\d{1,4})");
 
     private final RuntimeSocket socket;
@@ -49,10 +49,10 @@ final class CounterReader {
         Map<String, Backend> now = wanted.size() > SharedReading.FEW_SERVERS ? readBackends() : Map.of();
         String[] ofMoved = now.entrySet().stream()
                 .filter(backend -> !backend.getValue().equals(before.get(backend.getKey())))
-                .limit(MOST_BACKENDS + 1L)
+                .limit(MAX_BACKENDS + 1L)
                 .map(backend -> "show stat " + backend.getValue().id() + " 4 -1")
                 .toArray(String[]::new);
-        if (before.isEmpty() || ofMoved.length > MOST_BACKENDS) {
+        if (before.isEmpty() || ofMoved.length > MAX_BACKENDS) {
             last = ServerCounters.parse(table(ServerCounters.QUESTION));
         } else if (ofMoved.length > 0) {
             Map<String, ServerCounters> all = new HashMap<>(last);

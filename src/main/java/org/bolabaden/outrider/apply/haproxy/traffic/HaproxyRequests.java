@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.HaproxyStats;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.support.observe.ProxyGrowth;
+import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -37,7 +37,7 @@ public final class HaproxyRequests {
     private final long started = System.nanoTime();
 
     // The fields from here on are guarded by this object's lock.
-    private final ProxyGrowth<String> growth = new ProxyGrowth<>();
+    private final ProxyCounterTotals<String> growth = new ProxyCounterTotals<>();
     private Optional<WorkerInfo> worker = Optional.empty();
     private long lastReadAt = started;
     private Deadline nextReading = Deadline.now();

@@ -5,7 +5,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.support.json.SkippableRecord;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * A time in which an observing Outrider would have kept clients from a server, and what HAProxy counted there meanwhile.
@@ -33,7 +33,7 @@ public record Observation(
         implements SkippableRecord {
     /** What Outrider would have done, and whether HAProxy agreed. */
     @RegisterForReflection
-    public enum Finding implements Worded {
+    public enum Finding implements LowerCaseEnum {
         /** HAProxy took the server out. */
         OUTAGE,
         /** Outrider would have taken the server out, and HAProxy has not. */
@@ -44,13 +44,13 @@ public record Observation(
         @JsonValue
         @Override
         public String word() {
-            return Worded.super.word();
+            return LowerCaseEnum.super.word();
         }
     }
 
     /** Whether the figures are final. */
     @RegisterForReflection
-    public enum Progress implements Worded {
+    public enum Progress implements LowerCaseEnum {
         ONGOING,
         ENDED,
         /** Outrider stopped, or could no longer read the server's counters. */
@@ -59,7 +59,7 @@ public record Observation(
         @JsonValue
         @Override
         public String word() {
-            return Worded.super.word();
+            return LowerCaseEnum.super.word();
         }
     }
 

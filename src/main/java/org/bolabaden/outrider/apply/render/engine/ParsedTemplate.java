@@ -69,7 +69,7 @@ final class ParsedTemplate {
         builder.addLocator(files);
         builder.addValueResolver(new ScopeLookup());
         ValueResolver methods = new ReflectionValueResolver();
-        builder.addValueResolver(new GrowingTexts(methods, limits, budget));
+        builder.addValueResolver(new StringSizeGuard(methods, limits, budget));
         builder.addValueResolver(methods);
         builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
         builder.addValueResolver(quoting("yaml", Quoting::yaml));

@@ -34,7 +34,7 @@ public final class Renderer {
     // A template's source may be as long as a rendered text. It is limited because the path may name a device.
     private static final int LONGEST_SOURCE = 16 << 20;
     // A parsed tag takes up to a kilobyte.
-    private static final int MOST_TAGS = 50_000;
+    private static final int MAX_TAGS = 50_000;
     private static final String FOR_TRAEFIK = NodeSettings.Template.BUILTIN + "traefik-http";
 
     private final RenderLimits limits;
@@ -124,9 +124,9 @@ public final class Renderer {
             if (IntStream.range(0, source.length)
                             .filter(at -> source[at] == '{')
                             .count()
-                    > MOST_TAGS) {
+                    > MAX_TAGS) {
                 throw new TemplateException(
-                        input + ": has more than " + MOST_TAGS + " tags, expected fewer: use a loop");
+                        input + ": has more than " + MAX_TAGS + " tags, expected fewer: use a loop");
             }
             return StandardCharsets.UTF_8
                     .newDecoder()

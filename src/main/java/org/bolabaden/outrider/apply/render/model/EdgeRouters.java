@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
@@ -21,8 +21,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.Handling.Order;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -201,7 +201,7 @@ final class EdgeRouters {
                 ? HopNames.byHost(variant.scheme())
                 : HopNames.ofPool(service.name(), variant.scheme());
         NodeName first = service.turn()
-                .flatMap(Turn::node)
+                .flatMap(ActiveCopy::node)
                 .filter(variant.edges()::containsKey)
                 .or(() -> others(plan, variant).stream()
                         .filter(server -> service.copies().standsIn() && isUp(server))

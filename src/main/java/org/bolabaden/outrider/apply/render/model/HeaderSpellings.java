@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class HeaderSpellings {
     // The most words in a header name for which every mix of "-", "_" and "." between them is listed. Five words give
     // 80 other spellings already.
-    private static final int MOST_PARTS = 5;
+    private static final int MAX_PARTS = 5;
 
     private HeaderSpellings() {}
 
@@ -34,7 +34,7 @@ final class HeaderSpellings {
     static Stream<String> others(String name) {
         List<String> parts = List.of(name.split("-", -1));
         Stream<String> all =
-                parts.size() > MOST_PARTS ? Stream.of(name.replace('-', '_'), name.replace('-', '.')) : joined(parts);
+                parts.size() > MAX_PARTS ? Stream.of(name.replace('-', '_'), name.replace('-', '.')) : joined(parts);
         return all.filter(spelling -> !spelling.equals(name));
     }
 

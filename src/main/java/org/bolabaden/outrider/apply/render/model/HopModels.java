@@ -13,10 +13,10 @@ import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.plan.HopShare;
+import org.bolabaden.outrider.plan.HopWeight;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.plan.SharePool;
+import org.bolabaden.outrider.plan.SpilloverPool;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.Quoting;
 
@@ -25,7 +25,7 @@ final class HopModels {
     // A backend for a single node waits longer: there is no other node to try, so a slow handshake is better than none.
     private static final long DIRECT_CONNECT_MILLIS = 3_000;
     // The connect timeout includes the TLS handshake: two or three round trips, which may take 300 ms each.
-    private static final long LEAST_CONNECT_MILLIS = 1_000;
+    private static final long MIN_CONNECT_MILLIS = 1_000;
 
     // Enough for a node that is back to answer, if Outrider is not there to notice that.
     private static final long DEAD_CONNECT_MILLIS = 500;
@@ -41,7 +41,7 @@ final class HopModels {
                 .flatMap(service -> pools(service, targets))
                 .toList();
         List<HopModel.Backend> shares = plan.services().values().stream()
-                .flatMap(service -> SharePool.of(service, forwarding).map(pool -> share(service, pool)))
+                .flatMap(service -> SpilloverPool.of(service, forwarding).map(pool -> share(service, pool)))
                 .toList();
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
@@ -138,17 +138,17 @@ final class HopModels {
                 route.http2(),
                 service.balance().key(),
                 route.sticky() ? cookieName(service, route, variant) : "",
-                Math.clamp(checkMillis, LEAST_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
+                Math.clamp(checkMillis, MIN_CONNECT_MILLIS, DIRECT_CONNECT_MILLIS),
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())
                         .map(target -> server(target, route.http2())
-                                .weighing(HopShare.of(target.node(), plan, variant)
+                                .weighing(HopWeight.of(target.node(), plan, variant)
                                         .weight()
                                         .value()))
                         .toList());
     }
 
-    private static HopModel.Backend share(ServicePlan plan, SharePool share) {
+    private static HopModel.Backend share(ServicePlan plan, SpilloverPool share) {
         HopModel.Backend like = pool(plan, plan.service().route().orElseThrow(), share.variant(), List.of());
         return new HopModel.Backend(
                 share.name(),

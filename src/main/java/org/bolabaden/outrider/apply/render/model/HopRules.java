@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
 import org.bolabaden.outrider.config.registry.routes.FleetMarks;
 import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.config.registry.routes.NodeMark;
@@ -38,7 +38,7 @@ public record HopRules(
         String rule,
         List<String> except,
         List<String> hosts,
-        AddressTerms terms,
+        ClientAddressNeeds terms,
         Optional<RouteVariant.Guard> guard,
         List<String> peers,
         FleetMarks marks,
@@ -160,7 +160,7 @@ public record HopRules(
      * the sender's address. So the condition fails if X-Outrider-List announces a public address and Traefik sees a
      * private one, or announces a visitor's and Traefik sees a node's.
      */
-    private String accepted(AddressTerms wanted) {
+    private String accepted(ClientAddressNeeds wanted) {
         List<String> notPublic = Stream.concat(
                         AddressRange.PRIVATE.stream(),
                         peers.stream()
@@ -176,7 +176,7 @@ public record HopRules(
                 .collect(Collectors.joining(" || ", "(", ")"));
     }
 
-    private String byHeaders(AddressTerms wanted) {
+    private String byHeaders(ClientAddressNeeds wanted) {
         String ticket = wanted.ticket().isEmpty()
                 ? "!HeaderRegexp(`" + Hops.LIST + "`, `.`)"
                 : header(Hops.LIST, wanted.ticket());

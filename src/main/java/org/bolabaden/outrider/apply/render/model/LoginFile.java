@@ -24,7 +24,7 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
     static final LoginFile NOBODY = new LoginFile(Map.of(), List.of());
 
     private static final int LONGEST = 1 << 20;
-    private static final int MOST_FAULTS = 5;
+    private static final int MAX_FAULTS = 5;
     private static final String BCRYPT = "\\$2[aby]\\$(0[4-9]|1[0-9])\\$[./A-Za-z0-9]{53}";
     private static final Pattern OF_HAPROXY =
             Pattern.compile(BCRYPT + "|\\$[156]\\$(rounds=[0-9]{4,6}\\$)?[./A-Za-z0-9]{1,16}\\$[./A-Za-z0-9]{22,86}");
@@ -76,7 +76,7 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
                             .matcher(login.group(2))
                             .matches()) {
                 hashes.put(login.group(1), login.group(2));
-            } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#") && faults.size() < MOST_FAULTS) {
+            } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#") && faults.size() < MAX_FAULTS) {
                 faults.add("basic_auth: " + file + ":" + (at + 1) + ": is no login that "
                         + (proxy == Proxy.HAPROXY ? "HAProxy" : "Traefik")
                         + " can verify, and admits no client; expected a line of htpasswd -B");

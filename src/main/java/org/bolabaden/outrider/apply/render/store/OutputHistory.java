@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides which earlier versions of a rendered file are kept: the last {@value #MOST} distinct ones. Outrider's own
+ * Decides which earlier versions of a rendered file are kept: the last {@value #MAX} distinct ones. Outrider's own
  * versions count as one if they differ only in server states and weights; others are compared by their whole content.
  * Pure; {@link OutputStore} handles the files.
  *
@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * @param fresh true if its file has to be written, false if the content was there already
  */
 record OutputHistory(List<HistoryEntry> entries, HistoryEntry added, boolean fresh) {
-    static final int MOST = 10;
+    static final int MAX = 10;
 
     // The time in a file's name has no colons, which would need quoting in a shell.
     private static final DateTimeFormatter TIME =
@@ -69,7 +69,7 @@ record OutputHistory(List<HistoryEntry> entries, HistoryEntry added, boolean fre
         HistoryEntry added = new HistoryEntry(file, fingerprint, structure, at.truncatedTo(ChronoUnit.MILLIS));
         List<HistoryEntry> entries = new ArrayList<>(stay);
         entries.add(added);
-        while (entries.size() > MOST) {
+        while (entries.size() > MAX) {
             entries.remove(oldestToSpare(entries));
         }
         return new OutputHistory(entries, added, true);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class ErrorText {
     public static final String NOT_WRITTEN = ": cannot be written: ";
 
-    private static final int MOST_PROBLEMS = 10;
+    private static final int MAX_PROBLEMS = 10;
     private static final int LONGEST_PROBLEM = 300;
 
     private ErrorText() {}
@@ -56,15 +56,15 @@ public final class ErrorText {
     /** Joins the first ten problems into one line, each shortened. */
     public static String joined(List<String> problems) {
         String first =
-                problems.stream().limit(MOST_PROBLEMS).map(ErrorText::line).collect(Collectors.joining("; "));
-        int more = problems.size() - MOST_PROBLEMS;
+                problems.stream().limit(MAX_PROBLEMS).map(ErrorText::line).collect(Collectors.joining("; "));
+        int more = problems.size() - MAX_PROBLEMS;
         return more > 0 ? first + "; and " + more + " more" : first;
     }
 
     /** Joins the first ten names into one line, each shortened. */
     public static String listed(List<String> names) {
-        String first = names.stream().limit(MOST_PROBLEMS).map(ErrorText::line).collect(Collectors.joining(", "));
-        int more = names.size() - MOST_PROBLEMS;
+        String first = names.stream().limit(MAX_PROBLEMS).map(ErrorText::line).collect(Collectors.joining(", "));
+        int more = names.size() - MAX_PROBLEMS;
         return more > 0 ? first + " and " + more + " more" : first;
     }
 

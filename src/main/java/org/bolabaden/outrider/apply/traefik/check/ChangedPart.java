@@ -27,7 +27,7 @@ final class ChangedPart {
     private static final String SECOND_HOP = ":hop2:";
     // If more definitions than this were removed, the whole file is checked instead of its changed part, since each
     // removed name costs a search of the file.
-    private static final int MOST_REMOVED = 50;
+    private static final int MAX_REMOVED = 50;
 
     private ChangedPart() {}
 
@@ -58,7 +58,7 @@ final class ChangedPart {
         List<String> removed = changed.stream()
                 .flatMap(owner -> removed(old.getOrDefault(owner, List.of()), now.getOrDefault(owner, List.of())))
                 .toList();
-        if (removed.size() > MOST_REMOVED) {
+        if (removed.size() > MAX_REMOVED) {
             return Optional.empty();
         }
         Map<Boolean, String> parts =

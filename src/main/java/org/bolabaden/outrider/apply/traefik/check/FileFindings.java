@@ -8,7 +8,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 /** Collects the problems of one file as lines for the user. */
 final class FileFindings {
     // Limits the report of a file that is wrong throughout.
-    private static final int MOST = 50;
+    private static final int MAX = 50;
     private static final int LONGEST = 600;
 
     private final Path file;
@@ -19,7 +19,7 @@ final class FileFindings {
     }
 
     void add(int line, String what) {
-        if (lines.size() < MOST) {
+        if (lines.size() < MAX) {
             lines.add(file + ":" + line + ": " + PrintableText.line(what, LONGEST));
         }
     }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutput;
 import org.bolabaden.outrider.support.observe.QuotableText;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /** A value of a YAML file with its line number. Aliases and merge keys are already resolved. */
 sealed interface Value {
@@ -34,7 +34,7 @@ sealed interface Value {
 
         /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
-            return "'" + PrintableText.line(ProgramOutput.ofAny().shown(ShownRule.of(text)), LONGEST_SHOWN) + "'";
+            return "'" + PrintableText.line(ProgramOutput.ofAny().shown(RuleRedactor.of(text)), LONGEST_SHOWN) + "'";
         }
     }
 

@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 /** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
 record ValueReader(FileFindings findings) implements YamlComposer.Builder<Value> {
     // A service takes some 100 YAML values, so this limit has room for the largest registry.
-    private static final int MOST_VALUES = 1_000_000;
+    private static final int MAX_VALUES = 1_000_000;
 
     /**
      * Returns the file's top-level mapping, which has no entries for a blank file. If the file cannot be read, adds the
@@ -28,7 +28,7 @@ record ValueReader(FileFindings findings) implements YamlComposer.Builder<Value>
      */
     static Optional<Table> read(String text, FileFindings findings) {
         try {
-            Value root = new YamlComposer<>(text, new CoreSchema(), MOST_VALUES, new ValueReader(findings))
+            Value root = new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new ValueReader(findings))
                     .document()
                     .orElse(new Nothing(1));
             if (root instanceof Items || root instanceof Scalar) {

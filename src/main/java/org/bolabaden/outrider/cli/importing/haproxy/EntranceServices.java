@@ -26,7 +26,7 @@ import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
  */
 final class EntranceServices {
     /** The work grows with hosts, paths and rules, and is limited to what takes a few seconds. */
-    private static final long MOST_WORK = 10_000_000;
+    private static final long MAX_WORK = 10_000_000;
 
     private static final int WORK_OF_A_SAMPLE = 30;
     private static final int SAMPLES_OF_A_PATH = 4;
@@ -47,13 +47,13 @@ final class EntranceServices {
         List<Acl.Path> pathTests = entrance.tests(Acl.Path.class).distinct().toList();
         long ofAPath = SAMPLES_OF_A_PATH * (entrance.tests(Acl.Path.class).count() + WORK_OF_A_SAMPLE);
         long ofAHost = entrance.tests(Acl.class).count() + (pathTests.size() + 1) * ofAPath;
-        if ((hostTests.size() + 1) * ofAHost > MOST_WORK) {
+        if ((hostTests.size() + 1) * ofAHost > MAX_WORK) {
             return List.of(made.leftOut("it tests " + hostTests.size() + " hosts and " + pathTests.size()
                     + " paths, which is too many at once: import it in parts"));
         }
         Map<String, List<String>> samplePaths = SamplePaths.of(pathTests);
         SampleHosts.of(hostTests).forEach((host, names) -> {
-            Map<String, Function<String, RequestFate>> fates = new LinkedHashMap<>();
+            Map<String, Function<String, RequestHandling>> fates = new LinkedHashMap<>();
             names.forEach(name -> fates.put(name, entrance.of(name)));
             samplePaths.forEach((path, samples) -> made.add(place(host, path, fates, samples)));
         });
@@ -62,8 +62,8 @@ final class EntranceServices {
     }
 
     private static PlacedService place(
-            String host, String path, Map<String, Function<String, RequestFate>> fates, List<String> samples) {
-        RequestFate main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
+            String host, String path, Map<String, Function<String, RequestHandling>> fates, List<String> samples) {
+        RequestHandling main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
         PlacedService place = new PlacedService(host, path, main, main.copy());
         fates.forEach((name, ofPath) -> samples.forEach(
                 sample -> place.alsoGets(name.equals(host) ? sample : "the hosts " + name, ofPath.apply(sample))));
@@ -71,7 +71,7 @@ final class EntranceServices {
     }
 
     private void add(PlacedService place) {
-        RequestFate fate = place.fate();
+        RequestHandling fate = place.fate();
         Optional<PlacedService> wider = SampleHosts.wider(place.host())
                 .flatMap(host -> SamplePaths.wider(place.path()).map(path -> services.get(List.of(host, path))))
                 .filter(Objects::nonNull)

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Stage;
 final class HaproxyEntrance {
     private final List<HaproxyListener> listeners;
     private final Function<String, Optional<HaproxyProxy>> backends;
-    private final Map<List<RequestWalk>, RequestFate> fates = new HashMap<>();
+    private final Map<List<RequestWalk>, RequestHandling> fates = new HashMap<>();
 
     /**
      * Creates the model of how HAProxy routes the requests that arrive at the given frontend ports.
@@ -45,7 +45,7 @@ final class HaproxyEntrance {
     }
 
     /** Returns a function that gives HAProxy's treatment of that host's requests for each path. */
-    Function<String, RequestFate> of(String host) {
+    Function<String, RequestHandling> of(String host) {
         // Most rules are for other hosts, so they are filtered out once for all paths.
         List<List<HaproxyRule>> rules = listeners.stream()
                 .map(listener ->
@@ -71,8 +71,10 @@ final class HaproxyEntrance {
                         .orElse(List.of()));
     }
 
-    private RequestFate fate(List<RequestWalk> walks) {
-        RequestFate fate = RequestFate.of(walks.getFirst(), first(), backends);
-        return walks.size() == 1 ? fate : fate.beside(RequestFate.of(walks.getLast(), listeners.getLast(), backends));
+    private RequestHandling fate(List<RequestWalk> walks) {
+        RequestHandling fate = RequestHandling.of(walks.getFirst(), first(), backends);
+        return walks.size() == 1
+                ? fate
+                : fate.beside(RequestHandling.of(walks.getLast(), listeners.getLast(), backends));
     }
 }

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
 /** Converts a router's service into keys of services.yaml: its servers, their check, and their protocol. */
 final class BalancerKeys {
-    private static final int MOST_SERVICES = 100;
+    private static final int MAX_SERVICES = 100;
 
     private record Server(String url, boolean ownHost, Optional<Integer> weight) {
         String scheme() {
@@ -35,7 +35,7 @@ final class BalancerKeys {
     }
 
     /** Returns false if Traefik answers these requests itself, or does not show their servers. */
-    static boolean hasServers(List<Passage> passages) {
+    static boolean hasServers(List<RequestChain> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.services().stream())
                 .anyMatch(service -> !service.servers().isEmpty());
@@ -64,7 +64,7 @@ final class BalancerKeys {
     }
 
     private void service(Protocol protocol, String name) {
-        if (seen.size() > MOST_SERVICES || !seen.add(name)) {
+        if (seen.size() > MAX_SERVICES || !seen.add(name)) {
             return;
         }
         TraefikService service = setUp.config.of(protocol).services().get(name);

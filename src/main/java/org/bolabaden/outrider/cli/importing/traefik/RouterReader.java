@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
@@ -76,7 +76,7 @@ final class RouterReader {
                 : Optional.empty();
     }
 
-    private List<Passage> passages() {
+    private List<RequestChain> passages() {
         return setUp.chains.passages(
                 router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
     }
@@ -85,7 +85,7 @@ final class RouterReader {
     private Optional<String> convert() {
         keys.harmless(ELSEWHERE + " observability tls.domains");
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
-        List<Passage> passages = passages();
+        List<RequestChain> passages = passages();
         List<Middleware> middlewares = passages.getFirst().middlewares();
         new MiddlewareKeys(setUp, draft).say(middlewares);
         if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
@@ -112,7 +112,7 @@ final class RouterReader {
         return leftOut;
     }
 
-    private static Stream<Element> elements(Passage passage) {
+    private static Stream<Element> elements(RequestChain passage) {
         return Stream.concat(passage.middlewares().stream(), passage.services().stream());
     }
 

@@ -19,7 +19,7 @@ final class TraefikSamples {
     // narrower pattern does not match it.
     private static final String ANY_LABEL = "0abcdefghijklmnopqrstuvwxyz-123456789a";
     private static final String TWO_LABELS = ANY_LABEL + "." + ANY_LABEL;
-    private static final int MOST_PATTERNS = 30;
+    private static final int MAX_PATTERNS = 30;
 
     private TraefikSamples() {}
 
@@ -37,7 +37,7 @@ final class TraefikSamples {
         patterns.forEach(pattern -> hosts.add(pattern.text().replace("*", TWO_LABELS)));
         List<HostPattern> wild = patterns.stream()
                 .filter(HostPattern::isWild)
-                .limit(MOST_PATTERNS)
+                .limit(MAX_PATTERNS)
                 .toList();
         wild.forEach(one -> wild.stream()
                 .filter(other -> !one.equals(other)

@@ -19,14 +19,14 @@ record EditionFiles(
         Lineage lineage,
         String source,
         SortedMap<String, byte[]> contents,
-        Map<String, Readers> readers) {
+        Map<String, ReadPermission> readers) {
     EditionFiles {
         contents = Collections.unmodifiableSortedMap(new TreeMap<>(contents));
         readers = Collections.unmodifiableMap(new TreeMap<>(readers));
     }
 
     /** Returns a registry version without ancestors, for the files of a node that has recorded no version yet. */
-    static EditionFiles found(LoadedRegistry loaded, Map<String, Readers> readers) {
+    static EditionFiles found(LoadedRegistry loaded, Map<String, ReadPermission> readers) {
         return new EditionFiles(edition(1, loaded), Lineage.NONE, loaded.source(), loaded.contents(), readers);
     }
 
@@ -36,7 +36,7 @@ record EditionFiles(
      * @param above a generation that the result has to exceed besides this one's
      * @param commanded whether a command has made the edit
      */
-    EditionFiles editedTo(LoadedRegistry loaded, Map<String, Readers> now, long above, boolean commanded) {
+    EditionFiles editedTo(LoadedRegistry loaded, Map<String, ReadPermission> now, long above, boolean commanded) {
         Edition next = edition(Math.max(edition.generation(), above) + 1, loaded);
         Lineage below = lineage.below(edition);
         return new EditionFiles(
@@ -53,9 +53,9 @@ record EditionFiles(
      * Returns the same files with those readers. If a file has fewer readers than before, the result is the next edition, which the peers
      * fetch.
      */
-    EditionFiles readBy(Map<String, Readers> now) {
+    EditionFiles readBy(Map<String, ReadPermission> now) {
         boolean closed = now.entrySet().stream()
-                .anyMatch(file -> file.getValue() != readers.getOrDefault(file.getKey(), Readers.EVERYBODY));
+                .anyMatch(file -> file.getValue() != readers.getOrDefault(file.getKey(), ReadPermission.EVERYBODY));
         Edition next = new Edition(edition.generation() + 1, edition.services(), edition.version());
         return new EditionFiles(
                 closed ? next : edition, closed ? lineage.below(edition) : lineage, source, contents, now);

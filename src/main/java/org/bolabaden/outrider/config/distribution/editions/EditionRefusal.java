@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  */
 record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path scratch) {
     private static final Set<String> OWN_SETTINGS = Set.of("watcher.yaml", "distribution.yaml");
-    private static final int MOST_FILES = 2_000;
+    private static final int MAX_FILES = 2_000;
     private static final int LONGEST_NAME = 200;
 
     /**
@@ -47,8 +47,8 @@ record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path 
             return Optional.of(
                     "its first file is not called " + held.source() + "; give source: the same file name on all nodes");
         }
-        if (offered.contents().size() > MOST_FILES) {
-            return Optional.of("it has more than " + MOST_FILES + " files, expected fewer");
+        if (offered.contents().size() > MAX_FILES) {
+            return Optional.of("it has more than " + MAX_FILES + " files, expected fewer");
         }
         Set<Path> own = Stream.concat(held.contents().keySet().stream().map(base()::resolve), files.watched().stream())
                 .map(path -> path.toAbsolutePath().normalize())

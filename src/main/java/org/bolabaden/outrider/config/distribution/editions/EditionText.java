@@ -15,7 +15,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.support.json.JsonTrees;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** Encodes {@link EditionFiles} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
 final class EditionText {
@@ -79,17 +79,18 @@ final class EditionText {
         root.path("files")
                 .forEachEntry(
                         (name, bytes) -> contents.put(name, Base64.getDecoder().decode(bytes.asText())));
-        Map<String, Readers> readers = new TreeMap<>();
+        Map<String, ReadPermission> readers = new TreeMap<>();
         root.path("readers")
                 .forEachEntry((name, who) -> readers.put(
-                        name, Worded.of(Readers.values(), who.asText()).orElse(Readers.OWNER)));
+                        name,
+                        LowerCaseEnum.of(ReadPermission.values(), who.asText()).orElse(ReadPermission.OWNER)));
         readers.keySet().retainAll(contents.keySet());
         return new EditionFiles(
                 Edition.parse(root.path("edition").asText()),
                 new Lineage(
                         root.path("ancestors")
                                 .valueStream()
-                                .limit(Lineage.MOST_ANCESTORS)
+                                .limit(Lineage.MAX_ANCESTORS)
                                 .map(one -> Edition.parse(one.asText()))
                                 .toList(),
                         Edition.read(root.path("commanded").asText()),

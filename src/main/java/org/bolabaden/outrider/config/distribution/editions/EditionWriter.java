@@ -33,7 +33,8 @@ record EditionWriter(Path base) {
             byte[] present = Files.exists(file) ? Files.readAllBytes(file) : null;
             // A file may hold a secret. So a new one is closed to other users if the peer's release does not say who
             // may read it.
-            Readers readers = next.readers().getOrDefault(name, present == null ? Readers.GROUP : Readers.EVERYBODY);
+            ReadPermission readers = next.readers()
+                    .getOrDefault(name, present == null ? ReadPermission.GROUP : ReadPermission.EVERYBODY);
             if (Arrays.equals(present, wanted)) {
                 close(name, readers);
                 continue;
@@ -57,9 +58,9 @@ record EditionWriter(Path base) {
      * Takes the right to read the file from all but those readers. No file is ever opened to more. The file is written anew, since only its
      * owner could change its mode, and an editor may have made it root's.
      */
-    void close(String name, Readers readers) throws IOException {
+    void close(String name, ReadPermission readers) throws IOException {
         Path file = base.resolve(name);
-        if (Files.exists(file) && Readers.of(base, name).compareTo(readers) < 0) {
+        if (Files.exists(file) && ReadPermission.of(base, name).compareTo(readers) < 0) {
             AtomicFile.replaceUsersFile(file, Files.readAllBytes(file), file, readers::limit);
         }
     }
@@ -68,7 +69,8 @@ record EditionWriter(Path base) {
      * Writes a conflict copy. It is named as Syncthing does, so that no include matches it and {@code status} and
      * {@code lint} report it.
      */
-    private static Path keepBeside(Path file, byte[] content, Edition edition, Readers readers) throws IOException {
+    private static Path keepBeside(Path file, byte[] content, Edition edition, ReadPermission readers)
+            throws IOException {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
         for (int count = 1; ; count++) {

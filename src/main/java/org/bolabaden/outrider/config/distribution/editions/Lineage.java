@@ -17,13 +17,13 @@ record Lineage(List<Edition> ancestors, Optional<Edition> commanded, boolean gua
      * How many earlier versions of the registry an edition lists. A node that has missed more edits cannot find its
      * version there, and keeps its files as conflict copies.
      */
-    static final int MOST_ANCESTORS = 1_000;
+    static final int MAX_ANCESTORS = 1_000;
 
     /** The lineage of files that a node has found. */
     static final Lineage NONE = new Lineage(List.of(), Optional.empty(), false);
 
     Lineage {
-        ancestors = ancestors.stream().limit(MOST_ANCESTORS).toList();
+        ancestors = ancestors.stream().limit(MAX_ANCESTORS).toList();
     }
 
     /** Returns the lineage of an edition that is made from {@code parent}, which has this one. */

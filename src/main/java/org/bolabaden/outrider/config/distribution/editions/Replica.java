@@ -32,7 +32,7 @@ public final class Replica {
     private volatile Lineage lineage = Lineage.NONE;
     // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
     // first comparison.
-    private Map<String, Readers> readers = Map.of();
+    private Map<String, ReadPermission> readers = Map.of();
 
     /**
      * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
@@ -75,9 +75,9 @@ public final class Replica {
     void note(LoadedRegistry loaded, NodeSettings settings, long above, boolean commanded) throws IOException {
         if (edition.filter(known -> known.version().equals(loaded.registry().version()))
                 .isEmpty()) {
-            Map<String, Readers> now = new TreeMap<>();
+            Map<String, ReadPermission> now = new TreeMap<>();
             for (String name : loaded.contents().keySet()) {
-                now.put(name, Readers.of(base(settings), name));
+                now.put(name, ReadPermission.of(base(settings), name));
             }
             save(read(held)
                     .map(before -> before.editedTo(loaded, now, above, commanded))
@@ -92,8 +92,8 @@ public final class Replica {
     void noteReaders(NodeSettings settings) throws IOException {
         if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
             EditionFiles own = own();
-            Map<String, Readers> now = fewest(own.contents().keySet(), own.readers(), settings);
-            for (Map.Entry<String, Readers> file : now.entrySet()) {
+            Map<String, ReadPermission> now = fewest(own.contents().keySet(), own.readers(), settings);
+            for (Map.Entry<String, ReadPermission> file : now.entrySet()) {
                 new EditionWriter(base(settings)).close(file.getKey(), file.getValue());
             }
             if (!now.equals(own.readers())) {
@@ -103,11 +103,13 @@ public final class Replica {
         }
     }
 
-    private static Map<String, Readers> fewest(Set<String> names, Map<String, Readers> known, NodeSettings settings)
-            throws IOException {
-        Map<String, Readers> now = new TreeMap<>();
+    private static Map<String, ReadPermission> fewest(
+            Set<String> names, Map<String, ReadPermission> known, NodeSettings settings) throws IOException {
+        Map<String, ReadPermission> now = new TreeMap<>();
         for (String name : names) {
-            now.put(name, Readers.of(base(settings), name).and(known.getOrDefault(name, Readers.EVERYBODY)));
+            now.put(
+                    name,
+                    ReadPermission.of(base(settings), name).and(known.getOrDefault(name, ReadPermission.EVERYBODY)));
         }
         return now;
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.tls.CheckTls;
 
@@ -257,17 +257,17 @@ public sealed interface Check {
      */
     record Several(Common common, Mode mode, List<Check> parts) implements Check {
         /** The maximum number of checks that can be combined. */
-        public static final int MOST = 16;
+        public static final int MAX = 16;
 
         public Several {
-            if (parts.isEmpty() || parts.size() > MOST || parts.stream().anyMatch(Several.class::isInstance)) {
-                throw new IllegalArgumentException("not 1 to " + MOST + " checks of other kinds");
+            if (parts.isEmpty() || parts.size() > MAX || parts.stream().anyMatch(Several.class::isInstance)) {
+                throw new IllegalArgumentException("not 1 to " + MAX + " checks of other kinds");
             }
             parts = List.copyOf(parts);
         }
 
         /** How many of the combined checks must pass. */
-        public enum Mode implements Worded {
+        public enum Mode implements LowerCaseEnum {
             /** Each of the combined checks must pass. */
             ALL,
             /** At least one of the combined checks must pass. */
@@ -326,7 +326,7 @@ public sealed interface Check {
         }
 
         /** The transport protocol of a DNS check. */
-        public enum Transport implements Worded {
+        public enum Transport implements LowerCaseEnum {
             /** The query is sent over UDP. A lost datagram fails the check. */
             UDP,
             /** The query is sent over a TCP connection. */
@@ -367,7 +367,7 @@ public sealed interface Check {
             Optional<CheckTls> tls)
             implements Check {
         /** The role that a check can require of a Redis server. */
-        public enum Role implements Worded {
+        public enum Role implements LowerCaseEnum {
             /** The server accepts writes. */
             PRIMARY,
             /** The server replicates from a primary, and its link to the primary is up. */

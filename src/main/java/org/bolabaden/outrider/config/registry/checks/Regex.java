@@ -14,19 +14,19 @@ import java.util.WeakHashMap;
  */
 public record Regex(String text) {
     /** The maximum length of an expression, in characters. */
-    public static final int MOST = 1024;
+    public static final int MAX = 1024;
 
     // Thousands of backends may inherit one expression, so they share its compiled form for as long as a registry has
     // it.
     private static final Map<Regex, Pattern> COMPILED = Collections.synchronizedMap(new WeakHashMap<>());
 
     public Regex {
-        if (text.isEmpty() || text.length() > MOST) {
-            throw new IllegalArgumentException("not 1 to " + MOST + " characters");
+        if (text.isEmpty() || text.length() > MAX) {
+            throw new IllegalArgumentException("not 1 to " + MAX + " characters");
         }
-        if (RegexSize.of(text) > RegexSize.MOST) {
+        if (RegexSize.of(text) > RegexSize.MAX) {
             throw new ValueLimitException("the expression is too large with its repeats written out, expected at most "
-                    + RegexSize.MOST + " steps; write + or * in place of a count such as {1000}");
+                    + RegexSize.MAX + " steps; write + or * in place of a count such as {1000}");
         }
         if (RegexFolding.isEndless(text)) {
             throw new ValueLimitException(

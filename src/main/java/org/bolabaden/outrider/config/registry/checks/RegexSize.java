@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 public final class RegexSize {
     /** The most steps of one expression. They take about a megabyte. */
-    public static final int MOST = 10_000;
+    public static final int MAX = 10_000;
 
     // The table of a Unicode class such as \pL takes as much memory as this many steps. Its repeats share it.
     private static final int TABLE = 60;
@@ -35,11 +35,11 @@ public final class RegexSize {
 
     private RegexSize() {}
 
-    /** Returns the steps, or some number above {@link #MOST}. The result for a malformed expression means nothing. */
+    /** Returns the steps, or some number above {@link #MAX}. The result for a malformed expression means nothing. */
     public static long of(String expression) {
         RegexSize size = new RegexSize();
         Matcher token = TOKEN.matcher(expression);
-        while (size.steps <= MOST && token.find()) {
+        while (size.steps <= MAX && token.find()) {
             size.read(token);
         }
         return size.steps + TABLE * (expression.split("\\\\[pP]", -1).length - 1L);

@@ -7,8 +7,8 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
@@ -18,7 +18,7 @@ public final class CheckText {
 
     /** Returns the single check that the YAML or JSON describes; empty if it has a mistake, or no {@code type}. */
     public static Optional<Check> parse(String text, Check.Schedule schedule) {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         Path nowhere = Path.of("");
         DecodeContext where = new DecodeContext(mistakes, new FileContext(nowhere, KnownKeys::has, Optional.empty()));
         return new YamlReader(mistakes, KnownKeys::has)

@@ -26,10 +26,10 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -98,7 +98,7 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of the file and the environment
      */
     public NodeSettings settings() throws ConfigurationException {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         NodeSettings settings = settings(mistakes);
         mistakes.throwIfAny();
         return settings;
@@ -120,7 +120,7 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of all its files
      */
     public LoadedRegistry load(NodeSettings settings) throws ConfigurationException {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         LoadedRegistry loaded = registry(settings, mistakes);
         mistakes.throwIfAny();
         return loaded;
@@ -134,7 +134,7 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of all its files
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         Registry registry = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, mistakes)
                 .load(source)
                 .registry();
@@ -149,7 +149,7 @@ public final class ConfigurationDirectory {
      */
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, mistakes)
                 .load(source);
         mistakes.throwIfAny();
@@ -170,7 +170,7 @@ public final class ConfigurationDirectory {
      * @throws ConfigurationException with every mistake of the file
      */
     public Optional<DistributionSettings> distribution() throws ConfigurationException {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         Optional<DistributionSettings> settings = distribution(mistakes);
         mistakes.throwIfAny();
         return settings;
@@ -187,7 +187,7 @@ public final class ConfigurationDirectory {
      * @param found receives the registry, if there is one and it is valid
      */
     public List<ConfigurationError> lint(Consumer<Registry> found) {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         NodeSettings settings = settings(mistakes);
         Optional<DistributionSettings> distribution = distribution(mistakes);
         boolean settingsAlone = !given.isEmpty()
@@ -242,8 +242,8 @@ public final class ConfigurationDirectory {
         return Files.notExists(watcherFile())
                 && Files.notExists(distributionFile())
                 && !Files.isRegularFile(directory)
-                && !settings(new Mistakes()).haproxy().followed()
-                && Files.notExists(settings(new Mistakes()).source(), LinkOption.NOFOLLOW_LINKS);
+                && !settings(new ErrorCollector()).haproxy().followed()
+                && Files.notExists(settings(new ErrorCollector()).source(), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Returns where watcher.yaml is, or would be. */
@@ -256,7 +256,7 @@ public final class ConfigurationDirectory {
         return given.getOrDefault(FileKind.DISTRIBUTION, FileKind.DISTRIBUTION.in(directory));
     }
 
-    private NodeSettings settings(Mistakes mistakes) {
+    private NodeSettings settings(ErrorCollector mistakes) {
         Path path = watcherFile();
         Yaml nothing = new Yaml.Mapping(SourcePosition.startOf(path), List.of());
         Yaml written = Files.notExists(path)
@@ -269,7 +269,7 @@ public final class ConfigurationDirectory {
                 .decode(
                         new EnvironmentOverlay(environment).over(written, WatcherSchema.FORM),
                         new DecodeContext(mistakes, ownFile()))
-                .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new Mistakes(), ownFile())))
+                .or(() -> WatcherSchema.FORM.decode(nothing, new DecodeContext(new ErrorCollector(), ownFile())))
                 .orElseThrow(() -> new IllegalStateException("an empty watcher.yaml means the defaults"));
     }
 
@@ -281,7 +281,7 @@ public final class ConfigurationDirectory {
      * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is a mistake, because a
      * full disk or a broken copy leaves one.
      */
-    private static Optional<Yaml> settings(SourceFile file, Yaml nothing, Mistakes mistakes) {
+    private static Optional<Yaml> settings(SourceFile file, Yaml nothing, ErrorCollector mistakes) {
         if (YamlReader.isEmpty(file)) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
@@ -292,7 +292,7 @@ public final class ConfigurationDirectory {
     }
 
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
-    private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, Mistakes mistakes) {
+    private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, ErrorCollector mistakes) {
         Optional<Yaml> tree = new YamlReader(mistakes, KnownKeys::has).read(file);
         if (tree.filter(read -> ForeignFile.is(read, form)).isEmpty()) {
             return tree;
@@ -301,7 +301,7 @@ public final class ConfigurationDirectory {
         return Optional.empty();
     }
 
-    private LoadedRegistry registry(NodeSettings settings, Mistakes mistakes) {
+    private LoadedRegistry registry(NodeSettings settings, ErrorCollector mistakes) {
         RegistrySource source = source(settings, distribution(mistakes));
         Optional<Path> file = source.file(mistakes);
         if (file.isEmpty()) {
@@ -309,12 +309,12 @@ public final class ConfigurationDirectory {
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
         EarlierLoad earlier = lastGood.under(settings.rights());
-        Mistakes found = new Mistakes();
+        ErrorCollector found = new ErrorCollector();
         RegistryLoader loader = loader(Origin.USER, file.get(), settings, earlier, found);
         LoadedRegistry loaded = loader.load(file.get());
         if (!found.none() && !earlier.files().isEmpty()) {
             // Only a load of the whole text has the right places and words for a mistake.
-            found = new Mistakes();
+            found = new ErrorCollector();
             loader = loader(Origin.USER, file.get(), settings, EarlierLoad.NONE, found);
             loaded = loader.load(file.get());
         }
@@ -338,7 +338,7 @@ public final class ConfigurationDirectory {
     }
 
     private RegistryLoader loader(
-            Origin origin, Path source, NodeSettings settings, EarlierLoad earlier, Mistakes mistakes) {
+            Origin origin, Path source, NodeSettings settings, EarlierLoad earlier, ErrorCollector mistakes) {
         return new RegistryLoader(
                 origin,
                 source,
@@ -348,7 +348,7 @@ public final class ConfigurationDirectory {
                 mistakes);
     }
 
-    private Optional<DistributionSettings> distribution(Mistakes mistakes) {
+    private Optional<DistributionSettings> distribution(ErrorCollector mistakes) {
         Path path = distributionFile();
         return Files.notExists(path)
                 ? Optional.empty()

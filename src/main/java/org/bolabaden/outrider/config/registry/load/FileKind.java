@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
 import org.bolabaden.outrider.config.registry.load.settings.WatcherSchema;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
@@ -54,7 +54,7 @@ public enum FileKind {
     }
 
     private static Set<String> keys(Path file) {
-        Mistakes reportedByTheLoad = new Mistakes();
+        ErrorCollector reportedByTheLoad = new ErrorCollector();
         Optional<Yaml> tree = SourceFile.read(file, reportedByTheLoad)
                 .flatMap(new YamlReader(reportedByTheLoad, KnownKeys::has)::read);
         return tree.orElse(null) instanceof Yaml.Mapping mapping

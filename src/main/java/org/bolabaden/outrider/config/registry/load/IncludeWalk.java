@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.files.DirectoryListing;
 
 /** Finds the files that include patterns name, and remembers every directory it looked into. */
 final class IncludeWalk {
-    private static final int MOST_DIRECTORIES = 5_000;
+    private static final int MAX_DIRECTORIES = 5_000;
     private static final int DEEPEST = 16;
 
     private final Set<Path> directories = new TreeSet<>();
@@ -86,8 +86,8 @@ final class IncludeWalk {
 
     private List<Path> children(Path directory) throws IOException {
         directories.add(directory);
-        if (directories.size() > MOST_DIRECTORIES) {
-            throw new IOException("more than " + MOST_DIRECTORIES + " directories");
+        if (directories.size() > MAX_DIRECTORIES) {
+            throw new IOException("more than " + MAX_DIRECTORIES + " directories");
         }
         return Files.isDirectory(directory) ? DirectoryListing.of(directory) : List.of();
     }

@@ -23,11 +23,11 @@ import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
 import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -36,11 +36,11 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 
 /** Reads services.yaml and everything that it includes, once; each instance is one load. */
 public final class RegistryLoader {
-    private static final int MOST_FILES = 2_000;
+    private static final int MAX_FILES = 2_000;
     // The limits of all files together. The largest registry, with a line for each backend, has 2 MiB and 200,000
     // values.
-    private static final int MOST_MIB = 32;
-    private static final int MOST_VALUES = 3 * YamlReader.MOST_VALUES;
+    private static final int MAX_MIB = 32;
+    private static final int MAX_VALUES = 3 * YamlReader.MAX_VALUES;
 
     /** The kind of directory that the registry's files are read from. */
     public enum Origin {
@@ -59,7 +59,7 @@ public final class RegistryLoader {
 
     private final Origin origin;
     private final Path base;
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final RegistryAssembly assembly;
     private final FileContext context;
     private final EarlierLoad earlier;
@@ -77,7 +77,7 @@ public final class RegistryLoader {
             FileContext context,
             RegistryAssembly assembly,
             EarlierLoad earlier,
-            Mistakes mistakes) {
+            ErrorCollector mistakes) {
         this.earlier = earlier;
         this.origin = origin;
         this.base = Optional.ofNullable(source.getParent()).orElse(Path.of(""));
@@ -121,7 +121,7 @@ public final class RegistryLoader {
         if (isTooLarge()) {
             mistakes.add(
                     SourcePosition.startOf(file),
-                    "services.yaml is too large from here on, expected at most " + MOST_MIB + " MiB and " + MOST_VALUES
+                    "services.yaml is too large from here on, expected at most " + MAX_MIB + " MiB and " + MAX_VALUES
                             + " values in all its files");
             return;
         }
@@ -141,11 +141,11 @@ public final class RegistryLoader {
     }
 
     private boolean isTooLarge() {
-        return bytes > MOST_MIB << 20 || values > MOST_VALUES;
+        return bytes > MAX_MIB << 20 || values > MAX_VALUES;
     }
 
     private Optional<RawRegistry> decode(SourceFile source, MappingSchema<RawRegistry> form, boolean included) {
-        Mistakes own = new Mistakes();
+        ErrorCollector own = new ErrorCollector();
         Optional<DecodedServices.Shortened> text = source.text(own).map(earlier.of(source.path())::shorten);
         Optional<Yaml> tree = text.flatMap(some -> new YamlReader(own, context.keys()).parse(source, some.text()));
         NavigableSet<Integer> linesWithFiles = new TreeSet<>();
@@ -212,8 +212,8 @@ public final class RegistryLoader {
             names.add(file.toString());
             mistakes.add(
                     pattern, "include cycle: " + String.join(" -> ", names) + ", expected no file to include itself");
-        } else if (begun.size() >= MOST_FILES) {
-            mistakes.add(pattern, "more than " + MOST_FILES + " files, expected fewer");
+        } else if (begun.size() >= MAX_FILES) {
+            mistakes.add(pattern, "more than " + MAX_FILES + " files, expected fewer");
         } else if (!begun.contains(real.get())) {
             read(file, RegistrySchema.INCLUDED, chain);
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 
 /**
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
  */
 record RegistrySource(Path directory, NodeSettings settings, DistributionSettings distribution) {
     /** Returns the registry's first file. If it cannot be located, the problem is reported and the result is empty. */
-    Optional<Path> file(Mistakes mistakes) {
+    Optional<Path> file(ErrorCollector mistakes) {
         return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(mistakes);
     }
 
@@ -36,7 +36,7 @@ record RegistrySource(Path directory, NodeSettings settings, DistributionSetting
         return DistributionSettings.current(settings.stateDir());
     }
 
-    private Optional<Path> pulled(Mistakes mistakes) {
+    private Optional<Path> pulled(ErrorCollector mistakes) {
         Path home = directory.toAbsolutePath().normalize();
         Path source = settings.source().toAbsolutePath().normalize();
         if (!source.startsWith(home)) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 
@@ -19,7 +19,7 @@ public final class RegistryText {
      * Returns the first mistake in a registry's text, or empty if there is none. Each key is checked by itself only.
      */
     public static Optional<String> mistake(String yaml) {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         new YamlReader(mistakes, KnownKeys::has)
                 .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
                 .ifPresent(tree -> RegistrySchema.INCLUDED.decode(

@@ -67,7 +67,7 @@ public final class Hops {
     private Hops() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
-    public static Map<String, String> ofLastHop(String host, AddressTerms terms, Optional<NodeMark> mark) {
+    public static Map<String, String> ofLastHop(String host, ClientAddressNeeds terms, Optional<NodeMark> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);

@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.config.registry.routes;
 
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The kind of middleware that may answer a client of a discovered route in place of the application. IP allow lists are
  * described separately, with their ranges.
  */
-public enum RouteGuard implements Worded {
+public enum RouteGuard implements LowerCaseEnum {
     NONE,
     /**
      * The route has a plugin or an unknown middleware, or an earlier release offers it as guarded. It may be a login.

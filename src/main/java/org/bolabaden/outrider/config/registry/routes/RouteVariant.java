@@ -32,7 +32,7 @@ public record RouteVariant(
         OptionalInt above,
         List<String> except,
         Optional<String> tlsOptions,
-        AddressTerms terms,
+        ClientAddressNeeds terms,
         Optional<Guard> guard,
         Map<NodeName, URI> edges,
         HopKind hopKind,
@@ -45,7 +45,7 @@ public record RouteVariant(
             OptionalInt above,
             List<String> except,
             Optional<String> tlsOptions,
-            AddressTerms terms,
+            ClientAddressNeeds terms,
             Optional<Guard> guard,
             Map<NodeName, URI> edges,
             HopKind hopKind) {
@@ -83,7 +83,7 @@ public record RouteVariant(
      * @param priority a priority above that of the label's router, which it protects
      * @param except the rules of this node's other routes that have the same priority and must keep their requests
      */
-    public record Guard(int priority, AddressTerms terms, List<String> except) {
+    public record Guard(int priority, ClientAddressNeeds terms, List<String> except) {
         public Guard {
             except = List.copyOf(except);
         }

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  * beside at least as many with labels. A file that loses many is still held, however many containers run.
  */
 public final class MassRemovalGuard {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
     private static final int FEW_SERVICES = 3;
 
     private MassRemovalGuard() {}
@@ -49,8 +49,8 @@ public final class MassRemovalGuard {
         }
 
         private static String some(List<?> gone, int of, String noun) {
-            String names = gone.stream().limit(MOST_NAMED).map(Object::toString).collect(Collectors.joining(", "));
-            String more = gone.size() > MOST_NAMED ? ", …" : "";
+            String names = gone.stream().limit(MAX_NAMED).map(Object::toString).collect(Collectors.joining(", "));
+            String more = gone.size() > MAX_NAMED ? ", …" : "";
             return gone.size() + " of " + of + " " + noun + (gone.isEmpty() ? "" : " (" + names + more + ")");
         }
     }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * mistyped, may go at any time. An entry whose address stays under another name is renamed, and not dropped.
  */
 public record NodeListGuard(KnownNodes known, Registry before, Registry after) {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /** Returns why the change is held: it drops half of the nodes or more, or gives a node an address that it does not have. */
     public Optional<HeldChange> suspect() {
@@ -77,7 +77,7 @@ public record NodeListGuard(KnownNodes known, Registry before, Registry after) {
 
     /** Returns the first names of the list, for a message. */
     public static String named(List<NodeName> nodes) {
-        return nodes.stream().limit(MOST_NAMED).map(NodeName::value).collect(Collectors.joining(", "))
-                + (nodes.size() > MOST_NAMED ? ", …" : "");
+        return nodes.stream().limit(MAX_NAMED).map(NodeName::value).collect(Collectors.joining(", "))
+                + (nodes.size() > MAX_NAMED ? ", …" : "");
     }
 }

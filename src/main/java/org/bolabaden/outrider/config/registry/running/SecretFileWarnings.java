@@ -12,8 +12,8 @@ import org.bolabaden.outrider.support.files.PrivateFiles;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.secret.SecretDoubts;
 import org.bolabaden.outrider.support.secret.SecretFile;
+import org.bolabaden.outrider.support.secret.SecretWarnings;
 
 /**
  * Warns of secret files that every user of this machine can read, and of tokens that can be guessed. Each file is
@@ -65,7 +65,7 @@ public final class SecretFileWarnings implements Stage {
         Set<String> found = new TreeSet<>();
         paths.forEach((setting, file) -> {
             try {
-                SecretDoubts.ofGuessing(setting, file).ifPresent(doubt -> {
+                SecretWarnings.ofGuessing(setting, file).ifPresent(doubt -> {
                     found.add(doubt);
                     if (!guessable.isPresent(doubt)) {
                         events.emit(Event.warn("token_guessable").reason(setting + ": " + doubt));

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event.Level;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.secret.Login;
 
 /**
@@ -131,7 +131,7 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     public record Channel(Messenger service, Address url, Optional<Path> tokenFile, String room) implements Target {}
 
     /** The messaging services that a {@link Channel} can send to. */
-    public enum Messenger implements Worded {
+    public enum Messenger implements LowerCaseEnum {
         TELEGRAM,
         GOTIFY,
         MATTERMOST,

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
  * @param mistakes collects what is wrong in the files
  * @param file the settings that apply to the whole file
  */
-public record DecodeContext(String path, Mistakes mistakes, FileContext file) {
+public record DecodeContext(String path, ErrorCollector mistakes, FileContext file) {
     // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
     // decided only when a mistake is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
@@ -19,7 +19,7 @@ public record DecodeContext(String path, Mistakes mistakes, FileContext file) {
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
     /** Creates the context for the root of a file. */
-    public DecodeContext(Mistakes mistakes, FileContext file) {
+    public DecodeContext(ErrorCollector mistakes, FileContext file) {
         this("", mistakes, file);
     }
 
@@ -70,8 +70,7 @@ public record DecodeContext(String path, Mistakes mistakes, FileContext file) {
                     case Yaml.Refused r -> "";
                 };
         if (!found.isEmpty()) {
-            String remedy =
-                    value instanceof Yaml.Scalar scalar ? CommonMistakes.joined(scalar.text(), file.keys()) : "";
+            String remedy = value instanceof Yaml.Scalar scalar ? ErrorHints.joined(scalar.text(), file.keys()) : "";
             error(value.place(), found + ", expected " + expected + (remedy.isEmpty() ? "" : "; " + remedy));
         }
     }

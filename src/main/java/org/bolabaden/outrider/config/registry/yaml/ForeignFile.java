@@ -35,7 +35,7 @@ public final class ForeignFile {
         }
         Pattern begun = Pattern.compile("(?m)^[{\"' \\t]*(?:" + String.join("|", names) + ")[\"']?\\s*(?::|$)");
         return !YamlReader.isBlank(source)
-                && source.text(new Mistakes())
+                && source.text(new ErrorCollector())
                         .filter(text -> !begun.matcher(text).find())
                         .isPresent();
     }

@@ -40,7 +40,7 @@ public record ScalarSchema<T>(
             Function<String, Optional<T>> parser,
             Consumer<ObjectNode> schemaWriter,
             Repeated repeated) {
-        this(noun, expected, types, parser, schemaWriter, repeated, CommonMistakes::any);
+        this(noun, expected, types, parser, schemaWriter, repeated, ErrorHints::any);
     }
 
     /**
@@ -137,7 +137,7 @@ public record ScalarSchema<T>(
                         + (ofItsKind
                                 ? " is not " + noun
                                 : " is " + scalar.type().noun());
-        String remedy = shown ? hint.apply(scalar.text()) : CommonMistakes.any(scalar.text());
+        String remedy = shown ? hint.apply(scalar.text()) : ErrorHints.any(scalar.text());
         where.error(
                 scalar.place(),
                 found + ", expected " + expected

@@ -42,7 +42,7 @@ public final class SourceFile {
     }
 
     /** Reads a regular file. Pipes and devices are refused, because reading them could block forever. */
-    public static Optional<SourceFile> read(Path path, Mistakes mistakes) {
+    public static Optional<SourceFile> read(Path path, ErrorCollector mistakes) {
         SourcePosition start = SourcePosition.startOf(path);
         try {
             if (Files.exists(path) && !Files.isRegularFile(path)) {
@@ -70,7 +70,7 @@ public final class SourceFile {
     /**
      * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
      */
-    public Optional<String> text(Mistakes mistakes) {
+    public Optional<String> text(ErrorCollector mistakes) {
         SavedText saved = SavedText.of(bytes);
         String text = saved.text();
         if (!saved.isWhole()) {

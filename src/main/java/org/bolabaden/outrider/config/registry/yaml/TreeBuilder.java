@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Builds the nodes of a {@link Yaml} tree, and refuses YAML features that Outrider's files may not use. */
-record TreeBuilder(Path file, Mistakes mistakes) implements YamlComposer.Builder<Yaml> {
+record TreeBuilder(Path file, ErrorCollector mistakes) implements YamlComposer.Builder<Yaml> {
     private static final Map<Tag, Scalar.Type> TYPES = Map.of(
             Tag.STR, Scalar.Type.TEXT,
             Tag.INT, Scalar.Type.WHOLE_NUMBER,

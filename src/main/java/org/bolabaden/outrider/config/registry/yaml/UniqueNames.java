@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 /** Checks that names are unique. A second claim of a name is a mistake, whose message gives both positions. */
 public final class UniqueNames {
     private final String noun;
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final Map<Object, SourcePosition> claimed = new HashMap<>();
 
     /**
@@ -15,7 +15,7 @@ public final class UniqueNames {
      *
      * @param noun what is claimed, as in "duplicate backend"
      */
-    public UniqueNames(String noun, Mistakes mistakes) {
+    public UniqueNames(String noun, ErrorCollector mistakes) {
         this.noun = noun;
         this.mistakes = mistakes;
     }

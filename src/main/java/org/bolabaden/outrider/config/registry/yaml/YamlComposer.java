@@ -35,9 +35,9 @@ public final class YamlComposer<V> {
     private static final int DEEPEST = 40;
 
     private static final int SMALLEST_BUFFER = 1_024;
-    private static final int MOST_BUFFERS = 32;
+    private static final int MAX_BUFFERS = 32;
     // An alias of one long text counts as one value, but each use of it may be copied.
-    private static final int MOST_ALIASED_MIB = 16;
+    private static final int MAX_ALIASED_MIB = 16;
 
     private final Parser events;
     private final ScalarResolver resolver;
@@ -109,9 +109,9 @@ public final class YamlComposer<V> {
                 .setCodePointLimit(Integer.MAX_VALUE)
                 // The buffer grows with the longest line, because the library copies a whole line again for each buffer
                 // that it reads of it.
-                .setBufferSize(Math.max(SMALLEST_BUFFER, longestLine(text) / MOST_BUFFERS))
+                .setBufferSize(Math.max(SMALLEST_BUFFER, longestLine(text) / MAX_BUFFERS))
                 .build();
-        this.events = new ParserImpl(settings, new StreamReader(settings, new WholeCharacters(text)));
+        this.events = new ParserImpl(settings, new StreamReader(settings, new SurrogateSafeReader(text)));
         this.resolver = schema.getScalarResolver();
         this.mostValues = mostValues;
         this.builder = builder;
@@ -183,8 +183,8 @@ public final class YamlComposer<V> {
         }
         characters += anchored.characters();
         aliasedCharacters += anchored.characters();
-        if (aliasedCharacters > MOST_ALIASED_MIB << 20) {
-            throw refused(alias, "the aliases stand for more than " + MOST_ALIASED_MIB + " MiB of text, expected less");
+        if (aliasedCharacters > MAX_ALIASED_MIB << 20) {
+            throw refused(alias, "the aliases stand for more than " + MAX_ALIASED_MIB + " MiB of text, expected less");
         }
         return anchored.value()
                 .orElseThrow(() -> refused(anchored.begin(), "refers to itself, expected a value that ends"));

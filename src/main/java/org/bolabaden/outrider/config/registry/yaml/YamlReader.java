@@ -14,12 +14,12 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
  *
  * @param keys tests whether a word is a key of Outrider's files, which a message may quote
  */
-public record YamlReader(Mistakes mistakes, Predicate<String> keys) {
+public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
     /** Begins the message about a tag that is not YAML's own, such as Compose's {@code !reset}. */
     public static final String FOREIGN_TAG = "a tag, which begins with !,";
 
     /** The limit on values in a file, which is more than the largest registry has with a line for each backend. */
-    public static final int MOST_VALUES = 200_000;
+    public static final int MAX_VALUES = 200_000;
 
     /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
     public Optional<Yaml> read(SourceFile file) {
@@ -43,10 +43,10 @@ public record YamlReader(Mistakes mistakes, Predicate<String> keys) {
     /** Parses a text in place of the file's own. */
     public Optional<Yaml> parse(SourceFile file, String text) {
         // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
-        Mistakes inValues = new Mistakes();
+        ErrorCollector inValues = new ErrorCollector();
         try {
             Optional<Yaml> root = new YamlComposer<>(
-                            text, new JsonSchema(), MOST_VALUES, new TreeBuilder(file.path(), inValues))
+                            text, new JsonSchema(), MAX_VALUES, new TreeBuilder(file.path(), inValues))
                     .document();
             if (root.isEmpty()) {
                 mistakes.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");

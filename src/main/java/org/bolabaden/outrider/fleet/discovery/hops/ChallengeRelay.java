@@ -40,7 +40,7 @@ public final class ChallengeRelay implements AutoCloseable {
     private static final int LONGEST_ANSWER = 512;
     // Limits concurrent challenge requests, since each holds a file descriptor. It is enough for three nodes that order
     // certificates for forty names, each validated from several places at once.
-    private static final int MOST_REQUESTS = 1_000;
+    private static final int MAX_REQUESTS = 1_000;
     private static final int IDLE_SECONDS = 10;
     // The relay listens ten ports above the API, because the very next port is usually that of api.agent_check.
     private static final int ABOVE_API = 10;
@@ -95,7 +95,7 @@ public final class ChallengeRelay implements AutoCloseable {
             response.end();
         } else if (!challenge.matches() || !HostName.isValid(host)) {
             response.setStatusCode(404).end();
-        } else if (openRequests.get() >= MOST_REQUESTS) {
+        } else if (openRequests.get() >= MAX_REQUESTS) {
             response.setStatusCode(503).putHeader("Retry-After", "3").end();
         } else {
             String token = challenge.group(1);

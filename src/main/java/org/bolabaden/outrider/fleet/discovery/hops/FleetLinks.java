@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FleetLinks implements AutoCloseable {
     private final EdgeWatcher edges;
-    private final HopTester hops;
+    private final HopProber hops;
     private final LinkWatch watch;
     private final DeadNodes dead;
     private final EventSink events;
@@ -57,7 +57,7 @@ public final class FleetLinks implements AutoCloseable {
             InstantSource clock) {
         this.edges = edges;
         this.events = events;
-        this.hops = new HopTester(files, offers, stateDirectory, restored.key(), edges, changed, events);
+        this.hops = new HopProber(files, offers, stateDirectory, restored.key(), edges, changed, events);
         this.watch = new LinkWatch(restored.links(), edges, changed);
         this.dead = new DeadNodes(restored.dead(), edges, clock, changed);
     }
@@ -89,7 +89,7 @@ public final class FleetLinks implements AutoCloseable {
         dead.follow(contact, targets);
         if (!fleet.equals(followed)) {
             hops.worker().wake();
-            watch.follow(new HopQuestions(fleet).linked());
+            watch.follow(new HopProbeTargets(fleet).linked());
         }
         followed = fleet;
         reportSlowEdges();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.HeaderHopJudge;
+import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
@@ -49,7 +49,7 @@ public record HopAdvice(HopChoices fleet) {
                                 route.rule(),
                                 variant.getValue().needs().cause() + ". Only nodes with the PROXY hop serve it: "
                                         + remedy(variant.getKey())
-                                        + HeaderHopJudge.orHarmless(
+                                        + HeaderHopPolicy.orHarmless(
                                                 variant.getValue().needs()),
                                 List.of(route.host().text()),
                                 List.of())));

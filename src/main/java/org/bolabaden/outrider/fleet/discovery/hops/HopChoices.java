@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
@@ -210,7 +210,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
 
     boolean takesProxy(NodeEntryPoint entryPoint) {
         return wantsProxy(entryPoint)
-                && proof(entryPoint).filter(HopTestResult::carries).isPresent();
+                && proof(entryPoint).filter(HopProbeResult::carries).isPresent();
     }
 
     /** Whether both nodes are set up for the PROXY hop. */
@@ -230,7 +230,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
      * Returns the result of the test connections to that entry point; empty if it was not tested at its present
      * address.
      */
-    Optional<HopTestResult> proof(NodeEntryPoint entryPoint) {
+    Optional<HopProbeResult> proof(NodeEntryPoint entryPoint) {
         NodeEntryPoint first = entered(entryPoint);
         return Optional.ofNullable(known.results().get(first))
                 .filter(proof -> address(first).equals(Optional.of(proof.address())));

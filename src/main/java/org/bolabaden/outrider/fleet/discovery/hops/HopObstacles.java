@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
-import org.bolabaden.outrider.fleet.discovery.own.HeaderHopJudge;
+import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
 public record HopObstacles(HopChoices choices) {
@@ -22,12 +22,14 @@ public record HopObstacles(HopChoices choices) {
      */
     public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HopNeeds needs) {
         if (needs.exactEntryPoint()
-                && choices.proof(entryPoint).filter(HopTestResult::atEntryPoint).isEmpty()) {
+                && choices.proof(entryPoint)
+                        .filter(HopProbeResult::atEntryPoint)
+                        .isEmpty()) {
             return Optional.of(atOtherEntryPoint(choices.entered(entryPoint)));
         }
         return unmet(entryPoint, needs)
                 .map(why -> why + ". It needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint))
-                        + HeaderHopJudge.orHarmless(needs));
+                        + HeaderHopPolicy.orHarmless(needs));
     }
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
@@ -55,7 +57,7 @@ public record HopObstacles(HopChoices choices) {
 
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
     private Optional<String> untrusted(NodeEntryPoint entryPoint, EdgeFacts.OfEntryPoint here) {
-        if (choices.proof(entryPoint).filter(HopTestResult::asNode).isEmpty()) {
+        if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of("it is not proven that " + entryPoint.node() + " sees this node under its own address");
         }
         NodeEntryPoint first = choices.entered(entryPoint);
@@ -106,7 +108,7 @@ public record HopObstacles(HopChoices choices) {
         }
         return choices.wantsProxy(entryPoint)
                         && choices.proof(entryPoint)
-                                .filter(HopTestResult::atEntryPoint)
+                                .filter(HopProbeResult::atEntryPoint)
                                 .isEmpty()
                 ? atOtherEntryPoint(entryPoint)
                 : entryPoint.node() + " does not take the PROXY protocol from this node; give its Traefik "

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.own.OwnEdgeFacts;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
@@ -67,7 +67,7 @@ public final class NodeAuthorities {
 
     /** Returns true if a PROXY hop needs HAProxy's copy. */
     public static boolean isWanted(NodeSettings settings, KnownHops hops) {
-        return copy(settings).isPresent() && hops.results().values().stream().anyMatch(HopTestResult::carries);
+        return copy(settings).isPresent() && hops.results().values().stream().anyMatch(HopProbeResult::carries);
     }
 
     /** Returns HAProxy's copy of these certificates; empty if no PROXY hop needs it, or there are none. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
@@ -29,7 +29,7 @@ public record NodeReach(
         NodeName node,
         NodeOffers said,
         List<InetAddress> addresses,
-        Map<NodeEntryPoint, HopTestResult> results,
+        Map<NodeEntryPoint, HopProbeResult> results,
         Set<NodeEntryPoint> through) {
     /**
      * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
@@ -38,7 +38,7 @@ public record NodeReach(
     static NodeReach of(NodeName node, NodeOffers said, KnownHops hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
-        Map<NodeEntryPoint, HopTestResult> results = new TreeMap<>(hops.results());
+        Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>(hops.results());
         results.entrySet()
                 .removeIf(result -> !result.getKey().node().equals(node)
                         || !texts.contains(result.getValue().address().host()));
@@ -56,7 +56,7 @@ public record NodeReach(
     }
 
     /**
-     * Falls back on the earlier results of the connection tests if there are none now. {@link HopTester} may drop its
+     * Falls back on the earlier results of the connection tests if there are none now. {@link HopProber} may drop its
      * results a moment before the node's new name or address is seen here.
      */
     NodeReach orProvenAs(NodeReach earlier) {
@@ -94,7 +94,7 @@ public record NodeReach(
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
         resolved.put(node.value(), addresses);
         resolved.put(host(said), addresses);
-        Map<NodeEntryPoint, HopTestResult> allResults = new TreeMap<>(hops.results());
+        Map<NodeEntryPoint, HopProbeResult> allResults = new TreeMap<>(hops.results());
         allResults.keySet().removeIf(entryPoint -> entryPoint.node().equals(node));
         allResults.putAll(results);
         Set<NodeEntryPoint> allThrough = new HashSet<>(hops.through());

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * never blocks.
  *
  * <p>There are two kinds of check. A <i>connection</i>, on which nothing is sent, shows that the network leads to the
- * edge; detours and dead nodes rest on it. A {@linkplain EdgeGreeting greeting} shows that Traefik is at work; the
+ * edge; detours and dead nodes rest on it. A {@linkplain TlsHelloProbe greeting} shows that Traefik is at work; the
  * checks of containers and the choice among passed twins rest on it. A greeting that passes stands in for the
  * connection that is due with it. One that fails does not, because its timeout is the user's.
  *
@@ -56,14 +56,15 @@ public final class EdgeWatcher {
     private static final Duration STANDS_IN_FOR = AFTER_GREETING.multipliedBy(2);
 
     private final Supplier<ProbeEngine> engine;
-    private final Beat beat = new Beat(ThreadLocalRandom.current().nextInt(1 << 20));
+    private final AlignedSchedule beat =
+            new AlignedSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
     private final Map<EdgeFollower, Set<Endpoint>> connecting = new LinkedHashMap<>();
-    private final Map<EdgeFollower, Map<Endpoint, EdgeGreeting>> greeting = new LinkedHashMap<>();
+    private final Map<EdgeFollower, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
     private final Map<Endpoint, EdgeState> states = new HashMap<>();
     private final Map<Endpoint, Deadline> justGreeted = new HashMap<>();
     private final EdgeBudgets budgets = new EdgeBudgets();
     private final Set<Endpoint> awaited = ConcurrentHashMap.newKeySet();
-    private Map<Endpoint, EdgeGreeting> greeted = Map.of();
+    private Map<Endpoint, TlsHelloProbe> greeted = Map.of();
 
     /**
      * Creates a watcher, which checks nothing before a follower asks for an edge.
@@ -90,8 +91,8 @@ public final class EdgeWatcher {
     }
 
     /** Replaces the edges that the follower needs greeted. Those that are new to it are checked at once. */
-    public synchronized void greet(EdgeFollower follower, Map<Endpoint, EdgeGreeting> edges) {
-        Map<Endpoint, EdgeGreeting> before = greeting.getOrDefault(follower, Map.of());
+    public synchronized void greet(EdgeFollower follower, Map<Endpoint, TlsHelloProbe> edges) {
+        Map<Endpoint, TlsHelloProbe> before = greeting.getOrDefault(follower, Map.of());
         if (!before.equals(edges)) {
             hasten(GREETINGS, before.keySet(), edges.keySet());
             greeting.put(follower, Map.copyOf(edges));
@@ -103,7 +104,7 @@ public final class EdgeWatcher {
         Set<Endpoint> connected = new HashSet<>();
         connecting.values().forEach(connected::addAll);
         greeted = new HashMap<>();
-        greeting.values().forEach(edges -> edges.forEach((edge, how) -> greeted.merge(edge, how, EdgeGreeting::with)));
+        greeting.values().forEach(edges -> edges.forEach((edge, how) -> greeted.merge(edge, how, TlsHelloProbe::with)));
         states.replaceAll((edge, state) -> state.keeping(connected.contains(edge), greeted.containsKey(edge)));
         states.values().removeIf(EdgeState.UNKNOWN::equals);
         justGreeted.keySet().retainAll(greeted.keySet());
@@ -201,11 +202,11 @@ public final class EdgeWatcher {
 
     /** Finds out whether an edge that has missed the user's timeout answers later. */
     private synchronized void greetPatiently(Endpoint edge, EdgeBudget budget) {
-        EdgeGreeting usual = greeted.get(edge);
+        TlsHelloProbe usual = greeted.get(edge);
         if (usual == null || !awaited.add(edge)) {
             return;
         }
-        Check patient = new EdgeGreeting(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
+        Check patient = new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
         var _ = engine.get()
                 .probeOnce(UnlistedBackend.of(PATIENT_GREETINGS, edge, patient))
                 .whenComplete((result, _) -> {

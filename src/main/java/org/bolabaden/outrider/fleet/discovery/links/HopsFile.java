@@ -55,14 +55,14 @@ public record HopsFile(Path path) {
         saved.resolved()
                 .forEach((name, all) -> resolved.put(
                         name, all.stream().map(InetAddress::ofLiteral).toList()));
-        Map<NodeEntryPoint, HopTestResult> results = new TreeMap<>();
+        Map<NodeEntryPoint, HopProbeResult> results = new TreeMap<>();
         Set<NodeEntryPoint> through = new HashSet<>();
         for (TestedHop one : saved.ways()) {
             NodeEntryPoint entryPoint = new NodeEntryPoint(
                     new NodeName(one.node()), EdgeScheme.valueOf(one.scheme().toUpperCase(Locale.ROOT)));
             results.put(
                     entryPoint,
-                    new HopTestResult(
+                    new HopProbeResult(
                             new Endpoint(one.address(), one.port()), one.door(), one.asNode(), one.carries()));
             if (one.through()) {
                 through.add(entryPoint);

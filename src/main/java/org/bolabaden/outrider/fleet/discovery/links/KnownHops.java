@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public record KnownHops(
         String key,
         Map<String, List<InetAddress>> resolved,
-        Map<NodeEntryPoint, HopTestResult> results,
+        Map<NodeEntryPoint, HopProbeResult> results,
         String listener,
         Set<NodeEntryPoint> through,
         Map<NodeEntryPoint, String> faults) {

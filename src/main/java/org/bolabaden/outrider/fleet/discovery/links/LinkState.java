@@ -39,7 +39,7 @@ record LinkState(int misses, Duration contradicted, int passes, Optional<NodeNam
      *
      * @param relays the nodes that this node reaches and that reach the edge, the best first
      */
-    LinkState after(ConnectOutcome outcome, List<NodeName> relays, LinkPace pace) {
+    LinkState after(ConnectOutcome outcome, List<NodeName> relays, LinkProbeInterval pace) {
         Optional<NodeName> kept = detour.filter(relays::contains);
         if (outcome == ConnectOutcome.ACCEPTED) {
             int more = Math.min(passes + 1, PASSES_UNTIL_DIRECT);
@@ -63,7 +63,7 @@ record LinkState(int misses, Duration contradicted, int passes, Optional<NodeNam
     }
 
     /** Returns the time from the start of the last attempt to the start of the next. */
-    Duration pause(LinkPace pace) {
+    Duration pause(LinkProbeInterval pace) {
         if (detour.isPresent()) {
             return passes > 0 ? pace.quick() : pace.usual();
         }

@@ -60,7 +60,7 @@ public final class LinkWatch implements EdgeFollower {
 
     @Override
     public synchronized Duration checked(Endpoint edge, EdgeState seen) {
-        LinkPace pace = new LinkPace(others.size());
+        LinkProbeInterval pace = new LinkProbeInterval(others.size());
         Duration pause = pace.usual();
         for (Map.Entry<NodeName, Other> other : others.entrySet()) {
             if (other.getValue().edge().equals(edge)) {
@@ -71,7 +71,7 @@ public final class LinkWatch implements EdgeFollower {
         return pause;
     }
 
-    private LinkState advance(NodeName node, ConnectOutcome outcome, LinkPace pace) {
+    private LinkState advance(NodeName node, ConnectOutcome outcome, LinkProbeInterval pace) {
         LinkState before = Objects.requireNonNull(states.get(node));
         boolean needsRelays =
                 outcome != ConnectOutcome.ACCEPTED || before.detour().isPresent();

@@ -26,7 +26,7 @@ public record EdgeFacts(
         boolean provable,
         boolean quiet,
         boolean carries,
-        List<WideRouter> wide,
+        List<WildcardRouter> wide,
         List<String> tlsOptions,
         Map<EdgeScheme, OfEntryPoint> entryPoints,
         Links links,
@@ -45,7 +45,7 @@ public record EdgeFacts(
             boolean provable,
             boolean quiet,
             boolean carries,
-            List<WideRouter> wide,
+            List<WildcardRouter> wide,
             List<String> tlsOptions,
             Map<EdgeScheme, OfEntryPoint> entryPoints,
             Links links) {

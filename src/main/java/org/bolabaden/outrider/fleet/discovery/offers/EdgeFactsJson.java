@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads {@link EdgeFacts} as JSON. Invalid entries are left out when reading. */
 final class EdgeFactsJson {
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
 
     private EdgeFactsJson() {}
 
@@ -74,7 +74,7 @@ final class EdgeFactsJson {
                 from.path("installed").asBoolean(),
                 from.path("ports")
                         .valueStream()
-                        .limit(MOST)
+                        .limit(MAX)
                         .map(one -> new EntryPointSummary.Port(
                                 one.path("port").asText(),
                                 one.path("name").asText(),
@@ -103,7 +103,7 @@ final class EdgeFactsJson {
                 from.path("carries").asBoolean(),
                 from.path("wide_routers")
                         .valueStream()
-                        .limit(MOST)
+                        .limit(MAX)
                         .map(EdgeFactsJson::wide)
                         .toList(),
                 names(from.path("tls_options")),
@@ -118,7 +118,7 @@ final class EdgeFactsJson {
         return OffersJson.texts(list).stream()
                 .map(ClaimedHost::new)
                 .filter(ClaimedHost::isFull)
-                .limit(MOST)
+                .limit(MAX)
                 .toList();
     }
 
@@ -126,21 +126,21 @@ final class EdgeFactsJson {
         return new Links(
                 OffersJson.texts(from.path("unreached")).stream()
                         .filter(HostName::isValid)
-                        .limit(MOST)
+                        .limit(MAX)
                         .map(NodeName::new)
                         .collect(Collectors.toSet()),
                 from.path("detours")
                         .propertyStream()
                         .filter(one -> HostName.isValid(one.getKey())
                                 && HostName.isValid(one.getValue().asText()))
-                        .limit(MOST)
+                        .limit(MAX)
                         .collect(Collectors.toMap(
                                 one -> new NodeName(one.getKey()),
                                 one -> new NodeName(one.getValue().asText()))));
     }
 
-    private static WideRouter wide(JsonNode from) {
-        return new WideRouter(
+    private static WildcardRouter wide(JsonNode from) {
+        return new WildcardRouter(
                 from.path("router").asText(),
                 Optional.of(from.path("rule").asText())
                         .filter(rule -> OfferLimits.isName(rule)
@@ -163,14 +163,14 @@ final class EdgeFactsJson {
     private static List<String> names(JsonNode list) {
         return OffersJson.texts(list).stream()
                 .filter(OfferLimits::isName)
-                .limit(MOST)
+                .limit(MAX)
                 .toList();
     }
 
     private static List<String> ranges(JsonNode list) {
         return OffersJson.texts(list).stream()
                 .filter(range -> AddressRange.parse(range).isPresent())
-                .limit(MOST)
+                .limit(MAX)
                 .toList();
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
 
 /**
  * The conditions under which another node may forward a route's requests by the hop by headers, on which the owner sees
@@ -126,8 +126,8 @@ public record HopNeeds(
         return level == Level.UNKNOWN || (level == Level.ADDRESS && !excused);
     }
 
-    public AddressTerms terms() {
-        return new AddressTerms(
+    public ClientAddressNeeds terms() {
+        return new ClientAddressNeeds(
                 level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED && !excused);
     }
 }

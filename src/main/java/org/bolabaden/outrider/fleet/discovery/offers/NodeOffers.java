@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -36,7 +36,7 @@ public record NodeOffers(
         List<HomeRouter> home,
         Optional<Duration> readTimeout,
         Optional<EdgeFacts> facts,
-        PassedOffers passed) {
+        PassthroughOffers passed) {
 
     public NodeOffers {
         routes = List.copyOf(routes);
@@ -54,10 +54,10 @@ public record NodeOffers(
             List<HomeRouter> home,
             Optional<Duration> readTimeout,
             Optional<EdgeFacts> facts) {
-        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE);
+        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassthroughOffers.NONE);
     }
 
-    public NodeOffers with(PassedOffers names) {
+    public NodeOffers with(PassthroughOffers names) {
         return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
@@ -113,7 +113,7 @@ public record NodeOffers(
     }
 
     /** Returns the routers that take hosts which they do not name, shared or not. */
-    public List<WideRouter> wide() {
+    public List<WildcardRouter> wide() {
         return facts.map(EdgeFacts::wide).orElse(List.of());
     }
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * strangers are in {@code guarded_routes}, which that release does not read.
  */
 public final class OffersJson {
-    private static final int MOST = 10_000;
+    private static final int MAX = 10_000;
 
     private OffersJson() {}
 
@@ -47,8 +47,8 @@ public final class OffersJson {
         ArrayNode home = into.putArray("home");
         offers.home().forEach(router -> write(router, home.addObject()));
         offers.facts().ifPresent(facts -> EdgeFactsJson.write(facts, into.putObject("facts")));
-        if (!offers.passed().equals(PassedOffers.NONE)) {
-            PassedJson.write(offers.passed(), into.putObject("passed"));
+        if (!offers.passed().equals(PassthroughOffers.NONE)) {
+            PassthroughJson.write(offers.passed(), into.putObject("passed"));
         }
     }
 
@@ -80,7 +80,7 @@ public final class OffersJson {
                                         from.path("routes").valueStream(),
                                         from.path("guarded_routes").valueStream())
                                 .flatMap(one -> RouteJson.read(one).stream())
-                                .limit(MOST)
+                                .limit(MAX)
                                 .sorted(Comparator.comparing(OfferedRoute::key))
                                 .toList(),
                         texts(from.path("closed")).stream()
@@ -90,13 +90,13 @@ public final class OffersJson {
                                 .valueStream()
                                 .map(OffersJson::home)
                                 .filter(OfferLimits::canBe)
-                                .limit(MOST)
+                                .limit(MAX)
                                 .toList(),
                         Optional.of(Duration.ofSeconds(
                                         from.path("read_timeout_seconds").asInt()))
                                 .filter(Duration::isPositive),
                         EdgeFactsJson.read(from.path("facts")),
-                        PassedJson.read(from.path("passed"))));
+                        PassthroughJson.read(from.path("passed"))));
     }
 
     private static NodeOffers.HomeRouter home(JsonNode from) {

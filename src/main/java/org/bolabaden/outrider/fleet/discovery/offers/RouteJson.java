@@ -35,7 +35,7 @@ public final class RouteJson {
     private static final String BEFORE_REDIRECT = "before_redirect";
 
     private static final String GUARDS = "guards";
-    private static final int MOST_GUARDS = 100;
+    private static final int MAX_GUARDS = 100;
     private static final int LONGEST_NAME = 300;
 
     private RouteJson() {}
@@ -178,7 +178,7 @@ public final class RouteJson {
         return route.path("notes")
                 .path(GUARDS)
                 .valueStream()
-                .limit(MOST_GUARDS)
+                .limit(MAX_GUARDS)
                 .map(one -> new NamedGuard(
                         PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
                         PrintableText.line(one.path("name").asText(), LONGEST_NAME)))

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -44,9 +44,9 @@ final class EntryPointRouters {
     private final List<Router> wide = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<Passage> passages, HopNeeds needs) {}
+    private record Judged(List<RequestChain> passages, HopNeeds needs) {}
 
-    EntryPointRouters(EdgeScheme scheme, TraefikConfig config, ChainResolver chains, HeaderHopJudge judge) {
+    EntryPointRouters(EdgeScheme scheme, TraefikConfig config, ChainResolver chains, HeaderHopPolicy judge) {
         this.scheme = scheme;
         this.visitors = judge.entryPoint();
         this.config = config;
@@ -54,7 +54,7 @@ final class EntryPointRouters {
                 config.http().routers().values().stream().filter(this::works).toList();
         for (Router router : working) {
             if (isAt(router, visitors) && !isRedirected(router)) {
-                List<Passage> passages = chains.passages(router, visitors.name());
+                List<RequestChain> passages = chains.passages(router, visitors.name());
                 byName.put(router.name(), new Judged(passages, judge.needs(passages)));
             }
             router.rule()
@@ -123,7 +123,7 @@ final class EntryPointRouters {
      * Returns the chains of routers, middlewares and services that the router's requests can pass. The router must be
      * {@linkplain #has at this entry point}.
      */
-    List<Passage> passages(Router router) {
+    List<RequestChain> passages(Router router) {
         return judged(router).passages();
     }
 
@@ -137,11 +137,11 @@ final class EntryPointRouters {
     }
 
     /** Returns this entry point's routers whose rules match hosts without naming them, such as catch-alls. */
-    Stream<WideRouter> wideRouters() {
+    Stream<WildcardRouter> wideRouters() {
         return wide.stream()
                 .filter(this::has)
                 .sorted(Comparator.comparing(Router::name))
-                .map(router -> new WideRouter(router.shortName(), router.rule(), router.priority(), scheme));
+                .map(router -> new WildcardRouter(router.shortName(), router.rule(), router.priority(), scheme));
     }
 
     /**
@@ -170,7 +170,7 @@ final class EntryPointRouters {
         int floor = taking.stream()
                 .filter(other -> other.priority() <= router.priority() && offered.test(other))
                 .filter(other -> other.rule()
-                        .filter(rule -> rule.reach(host) == Reach.ALL)
+                        .filter(rule -> rule.reach(host) == RuleCoverage.ALL)
                         .isPresent())
                 .mapToInt(Router::priority)
                 .max()

@@ -10,9 +10,9 @@ import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -47,7 +47,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
         Optional<String> byTls = ofTls(router);
         boolean namesNone =
                 rule.get().hosts().isEmpty() && HostPatterns.in(rule.get()).isEmpty();
-        if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != Reach.NOTHING)) {
+        if (byTls.isEmpty() && (namesNone || rule.get().reachOfAnyHost() != RuleCoverage.NOTHING)) {
             return Optional.of("its rule is not limited to a host name");
         }
         return byTls;

@@ -21,11 +21,11 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.NamedGuard;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -72,7 +72,7 @@ final class OfferCollector {
                 roots.stream().filter(router -> entryPoint(router).isPresent()).toList();
         forVisitors.forEach(this::judge);
         judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
-        List<WideRouter> wide =
+        List<WildcardRouter> wide =
                 entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
         return new OfferRules.Judged(
                 offered.values().stream().map(this::withRedirect).toList(),
@@ -221,7 +221,7 @@ final class OfferCollector {
         OfferedVariant variant = entryPoint
                 .variant(router, name, other -> other.equals(router) || isOffered(other, name))
                 .guardedBy(guards(router, host, name, entryPoint));
-        List<Passage> passages = entryPoint.passages(router);
+        List<RequestChain> passages = entryPoint.passages(router);
         TraefikService target = passages.getFirst().services().stream()
                 .findFirst()
                 .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
@@ -236,7 +236,7 @@ final class OfferCollector {
                 CheckPath.of(rule, name, local.names().checks(), router.shortName())
                         .filter(path ->
                                 OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
-                HeaderHopJudge.guardOf(passages),
+                HeaderHopPolicy.guardOf(passages),
                 passages.stream()
                         .flatMap(passage -> passage.services().stream())
                         .anyMatch(TraefikService::h2c),

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -43,7 +43,7 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
             List<LocalOnlyRouter> home,
             Set<String> closed,
             Map<String, OwnContainer> containers,
-            List<WideRouter> wide,
+            List<WildcardRouter> wide,
             PatternFacts patterns) {
 
         /** Returns the facts for patterns, with those of the hosts that no working router has. */
@@ -83,7 +83,7 @@ public record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses node
                 .flatMap(scheme -> edge
                         .entryPoint(scheme, config)
                         .map(entryPoint -> new EntryPointRouters(
-                                scheme, config, chains, new HeaderHopJudge(names, nodes, entryPoint)))
+                                scheme, config, chains, new HeaderHopPolicy(names, nodes, entryPoint)))
                         .stream())
                 .toList();
         return new OfferCollector(

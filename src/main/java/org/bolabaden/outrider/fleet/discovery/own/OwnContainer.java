@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -51,7 +51,7 @@ public record OwnContainer(
         UNKNOWN
     }
 
-    static OwnContainer of(List<Passage> passages) {
+    static OwnContainer of(List<RequestChain> passages) {
         List<TraefikService> ends = passages.stream()
                 .filter(passage -> !passage.services().isEmpty())
                 .map(passage -> passage.services().getLast())
@@ -63,7 +63,7 @@ public record OwnContainer(
         return new OwnContainer(
                 ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
                 ports.stream().distinct().sorted().toList(),
-                HeaderHopJudge.guardOf(passages) != RouteGuard.NONE,
+                HeaderHopPolicy.guardOf(passages) != RouteGuard.NONE,
                 passages.stream()
                         .flatMap(passage -> passage.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),

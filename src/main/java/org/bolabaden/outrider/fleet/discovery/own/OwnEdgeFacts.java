@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.HopRouters;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
@@ -41,7 +41,7 @@ public final class OwnEdgeFacts {
             Optional<TraefikVersion> version,
             NodeEdge edge,
             OfferRules rules,
-            List<WideRouter> wide) {
+            List<WildcardRouter> wide) {
         Map<EdgeScheme, EntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
         Stream.of(EdgeScheme.values())
                 .forEach(scheme ->
@@ -49,7 +49,7 @@ public final class OwnEdgeFacts {
         Map<EdgeScheme, EdgeFacts.OfEntryPoint> facts = new EnumMap<>(EdgeScheme.class);
         entryPoints.forEach((scheme, entryPoint) -> facts.put(
                 scheme,
-                factsOf(entryPoint, new HeaderHopJudge(rules.names(), rules.nodes(), entryPoint).guards(config))));
+                factsOf(entryPoint, new HeaderHopPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
         boolean provable = HopRouters.canBeWritten(settings.templates());
         return new EdgeFacts(
                         provable,

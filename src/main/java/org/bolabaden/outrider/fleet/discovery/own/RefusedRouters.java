@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /**
  * Finds the routers of this node that Traefik refuses, and works out what to write instead. Pure.
@@ -48,7 +48,7 @@ public record RefusedRouters(
             Pattern.compile("(?i)(?<![a-z0-9./-])[a-z0-9-]{1,63}+(?:\\.[a-z0-9-]{1,63}+){1,20}+");
     private static final Pattern EMPTY_PART = Pattern.compile("(?i)host(?:sni)?\\(`(?:[^`]*\\.)?`\\)");
     private static final Set<String> NAMES_FOR_PLAIN_HTTP = Set.of("http", "web", "insecure", "80");
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /** Returns one fault for each host of each such router. */
     public List<NameFault> all() {
@@ -96,7 +96,7 @@ public record RefusedRouters(
         if (!read.isEmpty() || router.enabled()) {
             return read.stream().filter(HostName::isValid).toList();
         }
-        return HOST.matcher(ShownRule.of(router.ruleText()))
+        return HOST.matcher(RuleRedactor.of(router.ruleText()))
                 .results()
                 .map(host -> host.group().toLowerCase(Locale.ROOT))
                 .filter(host -> !HostName.isAddress(host))
@@ -182,8 +182,7 @@ public record RefusedRouters(
                                 + ". That container must have traefik.enable=true, a port, no unknown label, and pass its health check.");
             default ->
                 Optional.of("The labels of "
-                        + String.join(
-                                ", ", containers.stream().limit(MOST_NAMED).toList()) + " define " + name
+                        + String.join(", ", containers.stream().limit(MAX_NAMED).toList()) + " define " + name
                         + ", and Traefik drops it if they differ. Give it another name in each container.");
         };
     }
@@ -217,7 +216,7 @@ public record RefusedRouters(
         List<String> unused = routing.services().values().stream()
                 .filter(service -> service.provider().equals(router.provider()) && !used.contains(service.name()))
                 .map(service -> withoutProvider(service.name()))
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .toList();
         if (unused.size() == 1) {
             return "No router leads to the service " + unused.getFirst() + ". "

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.ownership.NamedGuard;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 
 /**
  * The guards in front of a router's container, in the form in which the nodes compare their copies. Pure.
  *
  * @param passages all ways that the router's requests can take
  */
-record RouterGuards(List<Passage> passages) {
+record RouterGuards(List<RequestChain> passages) {
     /** Returns the guards other than address lists, which the nodes compare by their ranges. */
     List<NamedGuard> named() {
-        return guards().filter(one -> !HeaderHopJudge.isList(one))
+        return guards().filter(one -> !HeaderHopPolicy.isList(one))
                 .map(one -> new NamedGuard(kind(one), one.name().replaceFirst("@[^@]*$", "")))
                 .toList();
     }
@@ -38,7 +38,7 @@ record RouterGuards(List<Passage> passages) {
     }
 
     private static String kind(Middleware guard) {
-        if (HeaderHopJudge.isList(guard)) {
+        if (HeaderHopPolicy.isList(guard)) {
             return "ipallowlist";
         }
         return guard.type().equals("plugin")

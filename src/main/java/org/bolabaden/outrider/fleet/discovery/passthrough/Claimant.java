@@ -3,10 +3,10 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 
 /** Another node that has routers for a name. */
-record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
+record Claimant(NodeName node, PassthroughPeers.Peer peer, NameClaim claim) {
     /**
      * Orders the nodes that have routers for a server name as Traefik would order those routers on one host. Among
      * equals the oldest comes first, so that a new twin changes nothing.
@@ -18,9 +18,9 @@ record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
             .thenComparing(Claimant::node);
 
     /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
-    Optional<PassedPortTests.Port> testedPort() {
+    Optional<PassthroughPortProbes.Port> testedPort() {
         int port = claim.name().port();
-        return peer.entryPoint(port).map(address -> new PassedPortTests.Port(address, port));
+        return peer.entryPoint(port).map(address -> new PassthroughPortProbes.Port(address, port));
     }
 
     boolean precedes(NodeName other, NameClaim its) {

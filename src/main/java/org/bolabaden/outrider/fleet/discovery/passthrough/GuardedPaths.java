@@ -20,13 +20,13 @@ public record GuardedPaths(String condition, int priority) {
     static final List<GuardedPaths> WHOLE_HOST = List.of(new GuardedPaths("", Integer.MAX_VALUE));
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9`()&|! ./:_~-]{1,1000}");
-    private static final int MOST = 20;
+    private static final int MAX = 20;
 
     /** Returns the paths of a host's routers. If the default TLS options ask for the certificate, they guard every request. */
     static List<GuardedPaths> of(List<Router> routers, String host) {
         return routers.stream()
                         .allMatch(router -> router.hasOwnTlsOptions()
-                                && PassEntryPoint.hosts(router).contains(host))
+                                && PassthroughEntryPoint.hosts(router).contains(host))
                 ? orWholeHost(routers.stream()
                         .map(router -> new GuardedPaths(SniConditions.of(List.of(router), host), router.priority()))
                         .toList())
@@ -35,7 +35,7 @@ public record GuardedPaths(String condition, int priority) {
 
     /** Returns those paths if every node's Traefik can be given them, and else the whole host. */
     static List<GuardedPaths> orWholeHost(List<GuardedPaths> all) {
-        return !all.isEmpty() && all.size() <= MOST && all.stream().allMatch(GuardedPaths::isPart) ? all : WHOLE_HOST;
+        return !all.isEmpty() && all.size() <= MAX && all.stream().allMatch(GuardedPaths::isPart) ? all : WHOLE_HOST;
     }
 
     private boolean isPart() {

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.names.HostName;
 /** A {@link Lease} as JSON. A lease with an invalid name, port or node is left out of its list. */
 @RegisterForReflection
 record LeaseJson(String host, int port, String node, long id, long depth) implements SkippableRecord {
-    private static final int MOST = 50_000;
+    private static final int MAX = 50_000;
     private static final int HIGHEST_PORT = 65_535;
 
     static List<LeaseJson> of(List<Lease> leases) {
@@ -22,7 +22,7 @@ record LeaseJson(String host, int port, String node, long id, long depth) implem
     static List<Lease> toLeases(List<LeaseJson> list) {
         return list.stream()
                 .filter(one -> SniConditions.isHost(one.host) && one.port > 0 && one.port <= HIGHEST_PORT)
-                .limit(MOST)
+                .limit(MAX)
                 .filter(one -> HostName.isValid(one.node))
                 .map(one -> new Lease(
                         new SniName(one.host, one.port), new NodeName(one.node), one.id, Math.clamp(one.depth, 0, 2)))

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.routes.Copies;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
  * Decides what this node does with the connections for one name. Pure.
@@ -16,13 +16,14 @@ import org.bolabaden.outrider.fleet.ownership.Place;
  *
  * @param others the other nodes that claim the name, in the order of preference
  */
-record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
+record NameChoice(
+        SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassthroughPeers fleet) {
     /**
      * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the first
      * claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other clients.
      */
     static NameChoice among(
-            SniName name, Optional<NameClaim> own, List<Claimant> all, OwnNames local, PassFleet fleet) {
+            SniName name, Optional<NameClaim> own, List<Claimant> all, OwnNames local, PassthroughPeers fleet) {
         Optional<NameClaim> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
                 ? all.stream().findFirst().map(Claimant::claim)
                 : own;
@@ -50,13 +51,13 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     }
 
     /** Returns the fleet's choice among the copies. It does not count while a {@code one-at-a-time} copy in turn has no router, or is no twin. */
-    Optional<Turn> turn() {
+    Optional<ActiveCopy> turn() {
         if (own.filter(claim -> !claim.isShared()).isPresent()) {
             return Optional.empty();
         }
         return fleet.outages()
                 .holdings()
-                .at(Place.passed(name.host(), name.port()))
+                .at(PortOrName.passed(name.host(), name.port()))
                 .flatMap(holding -> holding.turn()
                         .filter(turn -> holding.copies().isSingle()
                                 || turn.node().isEmpty()
@@ -71,7 +72,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                 && turn().filter(turn -> !turn.isAt(fleet.self())).isPresent();
     }
 
-    private List<Claimant> inTurn(Turn turn) {
+    private List<Claimant> inTurn(ActiveCopy turn) {
         return shared().filter(other -> turn.isAt(other.node())).toList();
     }
 
@@ -106,12 +107,12 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
      * Returns the entry point for the TCP router that passes this server name through; empty if this node must not have
      * such a router.
      */
-    Optional<PassEntryPoint> entryPoint() {
+    Optional<PassthroughEntryPoint> entryPoint() {
         return whyNoRouter().isEmpty() ? local.entryPoint(name.port()) : Optional.empty();
     }
 
     private Optional<String> whyNoRouter() {
-        Optional<PassEntryPoint> at = local.entryPoint(name.port());
+        Optional<PassthroughEntryPoint> at = local.entryPoint(name.port());
         if (!local.writesRouters()) {
             return Optional.of("this node lacks builtin:traefik-http among its templates");
         }
@@ -126,7 +127,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
         return own.isPresent() ? Optional.empty() : httpRouter(at.get());
     }
 
-    private Optional<String> httpRouter(PassEntryPoint at) {
+    private Optional<String> httpRouter(PassthroughEntryPoint at) {
         boolean overTcp = name.port() == SniName.VISITORS
                 && others.stream().allMatch(other -> other.claim().kind() == NameClaim.Kind.TCP);
         return Stream.concat(
@@ -171,7 +172,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                                 .orElse(turn.whyNone())));
     }
 
-    private Optional<String> refusal(PassEntryPoint at) {
+    private Optional<String> refusal(PassthroughEntryPoint at) {
         if (at.settings().proxyProtocol().insecure()) {
             return Optional.of("this node's entry point " + at.name()
                     + " has proxyProtocol.insecure, so a client could spoof its address; use proxyProtocol.trustedIPs");
@@ -191,8 +192,9 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     }
 
     private Stream<Claimant> shared() {
-        boolean internal =
-                local.entryPoint(name.port()).filter(PassEntryPoint::isInternal).isPresent();
+        boolean internal = local.entryPoint(name.port())
+                .filter(PassthroughEntryPoint::isInternal)
+                .isPresent();
         return others.stream()
                 .filter(other ->
                         other.claim().isShared() && (internal || !other.claim().internal()));

@@ -10,8 +10,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 
 /**
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  *
  * @param granted the owners whose lease this node has
  */
-record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PassedPortTests.Results portTests) {
+record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PassthroughPortProbes.Results portTests) {
     private static final String CONTAINER_DOWN = "its container does not take connections";
 
     /**
@@ -37,7 +37,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 .or(() -> usable.stream().findFirst());
     }
 
-    private static boolean isIn(Set<PassedPortTests.Port> set, Claimant owner) {
+    private static boolean isIn(Set<PassthroughPortProbes.Port> set, Claimant owner) {
         return owner.testedPort().filter(set::contains).isPresent();
     }
 
@@ -56,7 +56,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
      * other container gets them. The owner has such a router too, below its own: when its container stops, a passed
      * connection must not reach its HTTP routers, which may be for this node alone.
      */
-    Optional<PassedRouters.Tcp> router() {
+    Optional<PassthroughRouters.Tcp> router() {
         String host = choice.name().host();
         return choice.entryPoint()
                 .flatMap(at -> foreign()
@@ -70,13 +70,13 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                                         choice.isKeptOut() ? at.standingIn(host, rank(claim)) : at.belowOwn(host)))));
     }
 
-    private PassedRouters.Tcp router(PassEntryPoint at, NameClaim claim, int priority) {
-        return new PassedRouters.Tcp(
+    private PassthroughRouters.Tcp router(PassthroughEntryPoint at, NameClaim claim, int priority) {
+        return new PassthroughRouters.Tcp(
                 claim.name().toString(),
                 claim.rule(),
                 priority,
                 at.name(),
-                target().flatMap(Claimant::testedPort).map(PassedPortTests.Port::address));
+                target().flatMap(Claimant::testedPort).map(PassthroughPortProbes.Port::address));
     }
 
     /**
@@ -94,7 +94,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
      * Returns the routers that answer 421 for the host, since a browser may ask for it over a connection to another
      * host with the same certificate.
      */
-    List<PassedRouters.Misdirected> misdirected() {
+    List<PassthroughRouters.Misdirected> misdirected() {
         return foreign()
                 .map(Claimant::claim)
                 .or(() -> choice.own().filter(NameRouting::isSharedBesideSites))
@@ -104,12 +104,12 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 .orElse(List.of());
     }
 
-    private List<PassedRouters.Misdirected> misdirectedAt(PassEntryPoint at) {
+    private List<PassthroughRouters.Misdirected> misdirectedAt(PassthroughEntryPoint at) {
         String host = choice.name().host();
-        List<PassedRouters.Misdirected> routers = new ArrayList<>();
+        List<PassthroughRouters.Misdirected> routers = new ArrayList<>();
         for (GuardedPaths paths : guardedAt(at)) {
             String name = choice.name() + (routers.isEmpty() ? "" : ":" + routers.size());
-            routers.add(new PassedRouters.Misdirected(
+            routers.add(new PassthroughRouters.Misdirected(
                     name, host, paths.condition(), at.aboveHttps(host, paths.priority()), at.name()));
         }
         return routers;
@@ -119,7 +119,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
      * Returns the requests that any owner refuses. Where this node ends the TLS of the host's own connections, it refuses all: no rule
      * can tell these connections, for which the owner demands a certificate, from those of another name.
      */
-    private List<GuardedPaths> guardedAt(PassEntryPoint at) {
+    private List<GuardedPaths> guardedAt(PassthroughEntryPoint at) {
         if (choice.own().isPresent() || choice.entryPoint().isEmpty() || at.hasHttp3()) {
             return GuardedPaths.WHOLE_HOST;
         }
@@ -139,14 +139,14 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
      * is needed even if a wildcard router keeps the host from being passed through, because the wildcard must not serve
      * it without the certificate.
      */
-    private Optional<PassEntryPoint> forCertificate() {
+    private Optional<PassthroughEntryPoint> forCertificate() {
         return choice.local()
                 .entryPoint(choice.name().port())
                 .filter(at -> !at.speaksFirst()
                         && at.httpsNaming(choice.name().host()).isEmpty());
     }
 
-    Optional<PassedName> shown() {
+    Optional<PassthroughName> shown() {
         NodeName self = choice.fleet().self();
         List<NodeName> nodes = Stream.concat(
                         choice.own().map(any -> self).stream(),
@@ -154,17 +154,17 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 .toList();
         if (foreign().isEmpty() && choice.isKeptOut()) {
             return choice.own()
-                    .map(claim -> new PassedName(
+                    .map(claim -> new PassthroughName(
                             claim.name(), claim.kind(), claim.rule(), nodes, Optional.empty(), whyNoTarget()));
         }
         if (foreign().isEmpty()) {
             return choice.own()
                     .filter(claim -> claim.isShared() || !choice.others().isEmpty())
-                    .map(claim ->
-                            new PassedName(claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
+                    .map(claim -> new PassthroughName(
+                            claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
         }
         return foreign()
-                .map(owner -> new PassedName(
+                .map(owner -> new PassthroughName(
                         choice.name(),
                         owner.claim().kind(),
                         owner.claim().rule(),
@@ -178,13 +178,13 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
     }
 
     /** Returns the state of each copy; empty if the name stays at home, or this node is not set up to pass it on. */
-    Optional<PassedCopies> copies() {
+    Optional<PassthroughCopies> copies() {
         Optional<NameClaim> own = choice.own().filter(NameClaim::isShared);
         if (own.isEmpty() && (choice.own().isPresent() || choice.whyNotPassed().isPresent())) {
             return Optional.empty();
         }
         Optional<NodeName> chosen = target().map(Claimant::node);
-        List<PassedCopies.Copy> all = Stream.concat(
+        List<PassthroughCopies.Copy> all = Stream.concat(
                         own.map(claim -> ownCopy(claim, chosen.isEmpty() && !choice.isKeptOut())).stream(),
                         choice.others().stream()
                                 .filter(other -> other.claim().isShared())
@@ -196,7 +196,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                         : choice.earlierInTurn().stream().findFirst().map(this::whyOutOfTurn);
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PassedCopies(choice.name(), choice.copies(), all, outOfTurn, split()));
+                : Optional.of(new PassthroughCopies(choice.name(), choice.copies(), all, outOfTurn, split()));
     }
 
     /** A connection goes to one node as a whole, so its requests cannot reach paths that only another node has. */
@@ -213,11 +213,11 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 : Optional.empty();
     }
 
-    private PassedCopies.Copy ownCopy(NameClaim claim, boolean chosen) {
+    private PassthroughCopies.Copy ownCopy(NameClaim claim, boolean chosen) {
         NodeName self = choice.fleet().self();
         boolean drained = choice.fleet().outages().isDrained(self, choice.name());
         boolean down = claim.standing() == NameClaim.Standing.DOWN && !drained;
-        return new PassedCopies.Copy(
+        return new PassthroughCopies.Copy(
                 self,
                 down ? BackendVerdict.Status.DOWN : BackendVerdict.Status.UP,
                 drained,
@@ -226,13 +226,13 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
                 down ? CONTAINER_DOWN : "Traefik has the router " + claim.router());
     }
 
-    private PassedCopies.Copy copy(Claimant owner, Optional<NodeName> chosen) {
+    private PassthroughCopies.Copy copy(Claimant owner, Optional<NodeName> chosen) {
         Outages outages = choice.fleet().outages();
         boolean drained = outages.isDrained(owner.node(), choice.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
         boolean inUse = gets || leases.isEnding(choice.name(), owner.node());
-        BiFunction<BackendVerdict.Status, String, PassedCopies.Copy> copy =
-                (health, why) -> new PassedCopies.Copy(owner.node(), health, drained, gets, inUse, why);
+        BiFunction<BackendVerdict.Status, String, PassthroughCopies.Copy> copy =
+                (health, why) -> new PassthroughCopies.Copy(owner.node(), health, drained, gets, inUse, why);
         if (outages.isUnreachable(owner)) {
             return copy.apply(BackendVerdict.Status.DOWN, "the Traefik of " + owner.node() + " does not answer");
         }

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record Outages(
         Set<DrainTarget> drained,
         Set<NodeName> dead,
-        Set<PassedPortTests.Port> silent,
+        Set<PassthroughPortProbes.Port> silent,
         Map<Copy, NodeName> waiting,
         Holdings holdings) {
 
@@ -53,7 +53,7 @@ public record Outages(
     boolean isDrained(NodeName node, SniName name) {
         return !drained.isEmpty()
                 && ((drained.contains(new DrainTarget.OfNode(node))
-                                && holdings.at(Place.passed(name.host(), name.port()))
+                                && holdings.at(PortOrName.passed(name.host(), name.port()))
                                         .filter(held -> held.copies().isSingle())
                                         .isEmpty())
                         || name.serviceNames().stream()

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public final class OwnNames {
     private static final int LOWEST_PRIORITY = Integer.MIN_VALUE / 2;
 
-    private final Map<Integer, PassEntryPoint> entryPoints;
+    private final Map<Integer, PassthroughEntryPoint> entryPoints;
     private final SharingPolicy policy;
     private final RouterFaults faults;
     private final boolean oldRules;
@@ -44,7 +44,7 @@ public final class OwnNames {
      */
     public OwnNames(
             TraefikConfig config, Optional<TraefikVersion> version, Optional<String> visitors, SharingPolicy policy) {
-        this.entryPoints = PassEntryPoint.all(config, visitors);
+        this.entryPoints = PassthroughEntryPoint.all(config, visitors);
         this.policy = policy;
         this.faults = new RouterFaults(config, new ChainResolver(config), visitors);
         this.oldRules = config.oldRules().orElse(false);
@@ -72,7 +72,7 @@ public final class OwnNames {
      * Has the other nodes close a host whose broken router still demands a client certificate here. Their wildcard or catch-all would
      * serve it without one. The claim ranks last, so that a working twin gets the connections.
      */
-    private void close(PassEntryPoint at, String host, Router broken) {
+    private void close(PassthroughEntryPoint at, String host, Router broken) {
         if (SniConditions.isHost(host) && policy.whyOwn(host).isEmpty()) {
             SniName name = new SniName(host, at.port());
             claims.put(
@@ -92,7 +92,7 @@ public final class OwnNames {
         }
     }
 
-    private void judge(PassEntryPoint at) {
+    private void judge(PassthroughEntryPoint at) {
         hosts(at.https().stream().filter(policy::needsOwnersTls))
                 .forEach(host -> claim(at, host, NameClaim.Kind.CLIENT_CERTIFICATE, at.httpsNaming(host)));
         hosts(at.tcp().stream().filter(router -> router.tlsOptions().isPresent()))
@@ -105,10 +105,11 @@ public final class OwnNames {
     }
 
     private static Stream<String> hosts(Stream<Router> routers) {
-        return routers.flatMap(router -> PassEntryPoint.hosts(router).stream()).distinct();
+        return routers.flatMap(router -> PassthroughEntryPoint.hosts(router).stream())
+                .distinct();
     }
 
-    private void claim(PassEntryPoint at, String host, NameClaim.Kind kind, List<Router> routers) {
+    private void claim(PassthroughEntryPoint at, String host, NameClaim.Kind kind, List<Router> routers) {
         if (routers.isEmpty() || !SniConditions.isHost(host)) {
             keep(routers, host + " is no full host name");
             return;
@@ -145,7 +146,7 @@ public final class OwnNames {
                 .forEach(router -> judgedHttp.add(router.shortName()));
     }
 
-    private NameClaim.Standing standing(PassEntryPoint at, String host, List<Router> routers, String condition) {
+    private NameClaim.Standing standing(PassthroughEntryPoint at, String host, List<Router> routers, String condition) {
         Optional<String> own = policy.whyOwn(host);
         if (own.isPresent()) {
             keep(routers, own.get());
@@ -216,7 +217,7 @@ public final class OwnNames {
         return judgedHttp.contains(httpRouter);
     }
 
-    Optional<PassEntryPoint> entryPoint(int port) {
+    Optional<PassthroughEntryPoint> entryPoint(int port) {
         return Optional.ofNullable(entryPoints.get(port));
     }
 

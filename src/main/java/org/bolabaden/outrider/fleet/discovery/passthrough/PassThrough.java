@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.files.StateWriter;
@@ -17,16 +17,16 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 
-/** The source of the {@link PassFacts}: it saves the leases, tests connections, and asks Traefik what it has loaded. */
+/** The source of the {@link PassthroughFacts}: it saves the leases, tests connections, and asks Traefik what it has loaded. */
 public final class PassThrough implements AutoCloseable {
 
     private final List<NodeSettings.Template> templates;
     private final Runnable changed;
-    private final PassedFile disk;
+    private final PassthroughFile disk;
     private final StateWriter kept;
-    private final PassChecks checks;
+    private final PassthroughChecks checks;
 
-    private volatile PassedFile.Content stored;
+    private volatile PassthroughFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
     private volatile boolean purging;
     private volatile List<KeptRouter> udp = List.of();
@@ -35,7 +35,7 @@ public final class PassThrough implements AutoCloseable {
     private Optional<TraefikConfig> unasked = Optional.empty();
 
     // Only the thread that decides uses this field.
-    private Optional<PassPlan> tested = Optional.empty();
+    private Optional<PassthroughPlan> tested = Optional.empty();
 
     /**
      * Starts with the leases of an earlier process. If they are lost while Traefik's directory has routers for them, those routers are
@@ -51,17 +51,17 @@ public final class PassThrough implements AutoCloseable {
             EventSink events) {
         this.templates = templates;
         this.changed = changed;
-        this.disk = PassedFile.in(stateDirectory);
+        this.disk = PassthroughFile.in(stateDirectory);
         this.kept = new StateWriter(events, "no further name is passed through, and none moves to another node");
         this.stored = disk.read();
-        this.checks = new PassChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
+        this.checks = new PassthroughChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);
     }
 
     /** Returns true if Traefik's directory has routers that pass connections on. Traefik cannot load a file that Outrider cannot read. */
     private static boolean passesOn(List<NodeSettings.Template> templates) {
         try {
-            return PassedRouters.passesOn(templates);
+            return PassthroughRouters.passesOn(templates);
         } catch (IOException unreadable) {
             return false;
         }
@@ -70,24 +70,25 @@ public final class PassThrough implements AutoCloseable {
     /** The relays in Traefik's file count as tested, so that no connection goes round them when Outrider restarts. */
     private static Set<Endpoint> relaysInUse(List<NodeSettings.Template> templates) {
         try {
-            return PassedRouters.relays(templates);
+            return PassthroughRouters.relays(templates);
         } catch (IOException | IllegalArgumentException unreadable) {
             return Set.of();
         }
     }
 
     /** Returns the present facts. Never blocks. */
-    public PassFacts facts() {
-        return new PassFacts(stored, loaded, purging, checks.portTests(), checks.down(), checks.listening(), udp);
+    public PassthroughFacts facts() {
+        return new PassthroughFacts(
+                stored, loaded, purging, checks.portTests(), checks.down(), checks.listening(), udp);
     }
 
     /** Has the decision's connections tested, and saves its leases. Returns true if other leases are on the disk now. */
-    public boolean follow(PassedRouting decided) {
+    public boolean follow(PassthroughRouting decided) {
         if (!decided.plan().equals(tested)) {
             tested = decided.plan();
             tested.ifPresent(checks::follow);
         }
-        PassedFile.Content next = decided.toStore();
+        PassthroughFile.Content next = decided.toStore();
         boolean other = !next.equals(stored);
         if ((other || kept.isBehind()) && kept.write(() -> disk.write(next))) {
             stored = next;
@@ -97,7 +98,7 @@ public final class PassThrough implements AutoCloseable {
     }
 
     /** Takes the lost leases back from their owners, so that the routers for them need not be purged. */
-    public void recall(PassedRouting decided, Instant now) {
+    public void recall(PassthroughRouting decided, Instant now) {
         if (purging) {
             decided.recalled(now)
                     .filter(content -> kept.write(() -> disk.write(content)))
@@ -121,7 +122,7 @@ public final class PassThrough implements AutoCloseable {
         try {
             if (purging || !stored.leases().ending().isEmpty()) {
                 boolean inDirectory = purging && passesOn(templates);
-                loaded = PassedRouters.mark(api);
+                loaded = PassthroughRouters.mark(api);
                 if (!inDirectory && loaded.isEmpty()) {
                     purging = false;
                 }

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -16,9 +16,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param listening the relays' addresses at which HAProxy takes connections
  */
-record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassedPortTests.Results portTests) {
+record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortProbes.Results portTests) {
     /** Returns this node's entry point, if connections for the name may have to come back to it. */
-    static Optional<PassedPortTests.Port> ownPort(NameChoice choice) {
+    static Optional<PassthroughPortProbes.Port> ownPort(NameChoice choice) {
         if (choice.own().filter(NameClaim::isShared).isEmpty()
                 || whyDirect(choice).isPresent()) {
             return Optional.empty();
@@ -27,7 +27,7 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassedPortTests.
                 .relays()
                 .of(choice.name())
                 .flatMap(Relay::own)
-                .map(link -> new PassedPortTests.Port(
+                .map(link -> new PassthroughPortProbes.Port(
                         link.entryPoint(), choice.name().port()));
     }
 
@@ -52,7 +52,7 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassedPortTests.
     }
 
     /** Returns the router to another node, with the relay in that node's place. */
-    PassedRouters.Tcp relayed(PassedRouters.Tcp direct) {
+    PassthroughRouters.Tcp relayed(PassthroughRouters.Tcp direct) {
         return links().filter(link -> !link.own() && direct.owner().equals(Optional.of(link.entryPoint())))
                 .findFirst()
                 .map(link -> direct.to(link.bind()))
@@ -60,14 +60,14 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassedPortTests.
     }
 
     /** Returns the router above the label, while this node's copy serves. */
-    Optional<PassedRouters.Tcp> ownRouter() {
+    Optional<PassthroughRouters.Tcp> ownRouter() {
         if (!choice.isServedHere()) {
             return Optional.empty();
         }
         return ownLink()
                 .flatMap(link -> choice.entryPoint()
-                        .map(at -> new PassedRouters.Tcp(
-                                PassedRouters.OWN + choice.name(),
+                        .map(at -> new PassthroughRouters.Tcp(
+                                PassthroughRouters.OWN + choice.name(),
                                 choice.own().orElseThrow().rule() + " && !ClientIP(`" + Relay.RETURNED + "`)",
                                 at.aboveTcp(choice.name().host()),
                                 at.name(),

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -19,9 +19,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param reached true while this node's Traefik is known to reach its HAProxy
  * @param ownTest the inputs of the connection test to this node's own entry points
  */
-public record Relays(List<Relay> all, boolean reached, PassedPortTests.Request ownTest) {
+public record Relays(List<Relay> all, boolean reached, PassthroughPortProbes.Request ownTest) {
     /** The state of a node whose HAProxy is missing, or cannot end sessions. */
-    public static final Relays NONE = new Relays(List.of(), false, new PassedPortTests.Request("", true, false));
+    public static final Relays NONE = new Relays(List.of(), false, new PassthroughPortProbes.Request("", true, false));
 
     /**
      * Makes a relay for each held name whose copies stand in for each other. A name keeps it while its containers are stopped.
@@ -30,8 +30,8 @@ public record Relays(List<Relay> all, boolean reached, PassedPortTests.Request o
      * @param port that of the PROXY hop's listener
      */
     public static Relays of(
-            Holdings holdings, NodeName self, Map<NodeName, PassFleet.Peer> nodes, int port, boolean reached) {
-        PassFleet.Peer own = nodes.get(self);
+            Holdings holdings, NodeName self, Map<NodeName, PassthroughPeers.Peer> nodes, int port, boolean reached) {
+        PassthroughPeers.Peer own = nodes.get(self);
         if (own == null || own.edge().isEmpty()) {
             return NONE;
         }
@@ -48,7 +48,7 @@ public record Relays(List<Relay> all, boolean reached, PassedPortTests.Request o
                                     entryPoint))));
             all.add(new Relay(name, links, Optional.empty()));
         }
-        return new Relays(all, reached, new PassedPortTests.Request(own.settings(), own.quiet(), false));
+        return new Relays(all, reached, new PassthroughPortProbes.Request(own.settings(), own.quiet(), false));
     }
 
     private static List<SniName> names(Holdings holdings) {

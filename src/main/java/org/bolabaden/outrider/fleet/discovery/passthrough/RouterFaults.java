@@ -9,8 +9,8 @@ import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
-import org.bolabaden.outrider.fleet.traefik.model.Passage;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -44,7 +44,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                 unnamed,
                 router.entryPoints().stream()
                         .flatMap(name -> Stream.ofNullable(config.entryPoints().get(name)))
-                        .flatMap(one -> PassEntryPoint.whyUnpaired(one, config, visitors).stream()));
+                        .flatMap(one -> PassthroughEntryPoint.whyUnpaired(one, config, visitors).stream()));
     }
 
     /** Returns why the router is not shared, so that the other nodes must close the connections for its names. */
@@ -128,7 +128,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
         return passages(router).flatMap(passage -> passage.services().stream());
     }
 
-    private Stream<Passage> passages(Router router) {
+    private Stream<RequestChain> passages(Router router) {
         return router.entryPoints().stream().limit(1).flatMap(name -> chains.passages(router, name).stream());
     }
 }

@@ -8,7 +8,7 @@
  *
  * <ul>
  *   <li>As an owner, {@code OwnNames} sorts the routers into claims and unshared routers.
- *   <li>As the visitor's node, {@code NameChoice} picks the owner of each name, and {@code PassPlan} makes the routers.
+ *   <li>As the visitor's node, {@code NameChoice} picks the owner of each name, and {@code PassthroughPlan} makes the routers.
  *   <li>{@code RelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
  *   <li>{@code PassThrough} has the threads' state, and writes the files.
  * </ul>

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  *
  * @param routes the routes that each node offers, including those that went lately
  * @param home the routers that each node does not share
- * @param wide this node's {@link WideRouter}s, restricted to the host
+ * @param wide this node's {@link WildcardRouter}s, restricted to the host
  */
 record HostOffers(
         Map<NodeName, List<OfferedRoute>> routes,
@@ -31,7 +31,7 @@ record HostOffers(
 
     /** Groups the nodes' offers by host. */
     static Map<ClaimedHost, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
-        List<WideRouter> wide = Optional.ofNullable(offers.get(self))
+        List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeOffers::facts)
                 .map(EdgeFacts::wide)
                 .orElse(List.of());

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
+import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -38,7 +38,7 @@ public record NewPools(Map<String, Instant> told) {
      * @param names all their host names and tcp services
      * @param pools the pools among them, by name
      */
-    public record Present(Set<String> names, List<UnaskedPool> pools) {
+    public record Present(Set<String> names, List<ImplicitPool> pools) {
         /**
          * Joins the routes of Traefik's labels with the services of Outrider's own.
          *
@@ -48,9 +48,9 @@ public record NewPools(Map<String, Instant> told) {
                 List<SharedRoute> routes,
                 BiPredicate<NodeName, OfferedRoute> missing,
                 Set<String> labelled,
-                List<UnaskedPool> labelledPools) {
+                List<ImplicitPool> labelledPools) {
             Set<String> names = new HashSet<>(labelled);
-            Map<String, UnaskedPool> pools = new TreeMap<>();
+            Map<String, ImplicitPool> pools = new TreeMap<>();
             for (SharedRoute route : routes) {
                 String host = route.route().host().text();
                 names.add(host);
@@ -65,7 +65,7 @@ public record NewPools(Map<String, Instant> told) {
                         && !route.copies().isSaid()
                         && route.listed().isEmpty()) {
                     pools.putIfAbsent(
-                            host, new UnaskedPool(route.name(), host, running, UnaskedPool.Labels.OF_TRAEFIK));
+                            host, new ImplicitPool(route.name(), host, running, ImplicitPool.Labels.OF_TRAEFIK));
                 }
             }
             labelledPools.forEach(pool -> pools.putIfAbsent(pool.name(), pool));
@@ -94,9 +94,9 @@ public record NewPools(Map<String, Instant> told) {
      * information, not a fault.
      */
     public Optional<Cause> note(Present present, Instant now) {
-        List<UnaskedPool> pools = present.pools().stream()
+        List<ImplicitPool> pools = present.pools().stream()
                 .filter(pool -> told.getOrDefault(pool.name(), now).plus(SHOWN).isAfter(now))
-                .sorted(Comparator.comparing((UnaskedPool pool) -> told.getOrDefault(pool.name(), now))
+                .sorted(Comparator.comparing((ImplicitPool pool) -> told.getOrDefault(pool.name(), now))
                         .reversed())
                 .toList();
         return pools.stream()
@@ -110,8 +110,8 @@ public record NewPools(Map<String, Instant> told) {
                                 : first.name() + " and " + (pools.size() - 1)
                                         + " more are now load-balanced across nodes",
                         "",
-                        pools.stream().map(UnaskedPool::description).collect(Collectors.joining("; ")),
-                        pools.stream().map(UnaskedPool::remedy).distinct().collect(Collectors.joining(" ")),
+                        pools.stream().map(ImplicitPool::description).collect(Collectors.joining("; ")),
+                        pools.stream().map(ImplicitPool::remedy).distinct().collect(Collectors.joining(" ")),
                         told.getOrDefault(first.name(), now),
                         Cause.About.CONFIGURATION,
                         List.of()));

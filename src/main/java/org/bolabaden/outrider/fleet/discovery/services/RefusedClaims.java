@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.names.ClaimedHost;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
 public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
@@ -20,11 +20,12 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
      * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
      * node refuses their requests, which would otherwise reach the owner's unguarded router.
      */
-    Stream<Unserved> unserved() {
+    Stream<UnservedRoute> unserved() {
         return refused.stream()
                 .filter(refusal -> refusal.kind() == Refusal.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
-                        .map(requests -> new Unserved(requests, refusal.claim().node(), refusal.reason())));
+                        .map(requests ->
+                                new UnservedRoute(requests, refusal.claim().node(), refusal.reason())));
     }
 
     /**
@@ -90,7 +91,7 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
                                         .equals(refusal.claim().requests().rule()))
                         .map(route -> new LocalOnlyRouter(
                                 route.router(),
-                                ShownRule.of(route.rule()),
+                                RuleRedactor.of(route.rule()),
                                 refusal.reason(),
                                 List.of(route.host().text()),
                                 List.of())));

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /** Makes the events for changes of the routes that all nodes share. Pure. */
 public final class RouteEvents {
@@ -29,7 +29,7 @@ public final class RouteEvents {
                 events.add(Event.info("route_found")
                         .service(name)
                         .reason(nodes(route.nodes()) + " serves "
-                                + ShownRule.of(route.route().rule()) + ", so that all nodes do"));
+                                + RuleRedactor.of(route.route().rule()) + ", so that all nodes do"));
             }
             List<NodeName> contesting = route.contesting();
             List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());

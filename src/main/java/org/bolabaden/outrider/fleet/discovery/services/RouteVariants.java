@@ -73,11 +73,12 @@ record RouteVariants(
      * Returns why this node refuses the route's requests instead of forwarding them to an owner. Call it when
      * {@link #variant} is empty.
      */
-    Optional<Unserved> unserved() {
+    Optional<UnservedRoute> unserved() {
         if (shared.isGone() || shared.apart().containsKey(hops.self())) {
             return Optional.empty();
         }
-        return others().flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
+        return others().flatMap(
+                        node -> whyNotByHeaders(node).map(why -> new UnservedRoute(closed(), node, why)).stream())
                 .findFirst();
     }
 

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
-import org.bolabaden.outrider.fleet.discovery.services.Rival.Kind;
+import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 
 /**
  * Chooses the Traefik priorities of the routers that Outrider writes to forward requests to other nodes, for one host
@@ -29,7 +29,11 @@ import org.bolabaden.outrider.fleet.discovery.services.Rival.Kind;
  * @param aboveRedirect true at an entry point with a redirection, which may have the next lower priority
  */
 record RouterPriorities(
-        NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals, boolean aboveRedirect) {
+        NodeName self,
+        EdgeScheme scheme,
+        List<OfferedRoute> labels,
+        List<CompetingRouter> rivals,
+        boolean aboveRedirect) {
 
     /**
      * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
@@ -42,7 +46,7 @@ record RouterPriorities(
                 self,
                 scheme,
                 labels,
-                Rival.of(self, scheme, host),
+                CompetingRouter.of(self, scheme, host),
                 host.allRoutes()
                         .flatMap(route -> route.variant(scheme).stream())
                         .anyMatch(OfferedVariant::beforeRedirect));
@@ -58,7 +62,7 @@ record RouterPriorities(
         int[] atHome = rivals(Kind.HOME)
                 .filter(router ->
                         router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() > claimed))
-                .mapToInt(Rival::priority)
+                .mapToInt(CompetingRouter::priority)
                 .toArray();
         if (shared.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
             return PriorityScale.below(IntStream.of(atHome).reduce(claimed, Math::min));
@@ -103,13 +107,18 @@ record RouterPriorities(
     List<String> except(SharedRoute shared) {
         int claimed = claimed(shared);
         int usual = below(shared);
-        Stream<Rival> equal = rivals(Kind.LABEL).filter(label -> label.priority() == claimed && usual >= claimed);
-        Stream<Rival> higher = Stream.concat(
+        Stream<CompetingRouter> equal =
+                rivals(Kind.LABEL).filter(label -> label.priority() == claimed && usual >= claimed);
+        Stream<CompetingRouter> higher = Stream.concat(
                 usual > claimed ? nextAbove(shared, claimed) : Stream.empty(),
                 above(shared).isPresent()
                         ? served(shared).stream().flatMap(label -> nextAbove(shared, label))
                         : Stream.empty());
-        return Stream.concat(equal, higher).map(Rival::rule).distinct().sorted().toList();
+        return Stream.concat(equal, higher)
+                .map(CompetingRouter::rule)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /**
@@ -125,7 +134,7 @@ record RouterPriorities(
                     List<String> except = rivals.stream()
                             .filter(other -> other.kind() != Kind.WIDE)
                             .filter(other -> other.priority() > variant.priority() && other.priority() <= priority)
-                            .map(Rival::rule)
+                            .map(CompetingRouter::rule)
                             .filter(rule -> !rule.isEmpty()
                                     && !rule.equals(shared.route().rule()))
                             .filter(rule -> rivals(Kind.HOME)
@@ -152,8 +161,8 @@ record RouterPriorities(
      * is there for requests that no other router takes.
      */
     private boolean isKeptAtHome(String rule, int priority) {
-        return rivals.contains(new Rival(rule, priority, Kind.HOME))
-                && !rivals.contains(new Rival(rule, priority, Kind.WIDE));
+        return rivals.contains(new CompetingRouter(rule, priority, Kind.HOME))
+                && !rivals.contains(new CompetingRouter(rule, priority, Kind.WIDE));
     }
 
     /**
@@ -171,7 +180,7 @@ record RouterPriorities(
     }
 
     /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */
-    private Stream<Rival> nextAbove(SharedRoute shared, int priority) {
+    private Stream<CompetingRouter> nextAbove(SharedRoute shared, int priority) {
         int next = PriorityScale.above(priority);
         boolean twinThere = claims(shared).anyMatch(claim -> claim == next);
         return rivals.stream()
@@ -203,7 +212,7 @@ record RouterPriorities(
                 .min(Comparator.comparing(label -> label.gone().isPresent()));
     }
 
-    private Stream<Rival> rivals(Kind kind) {
+    private Stream<CompetingRouter> rivals(Kind kind) {
         return rivals.stream().filter(rival -> rival.kind() == kind);
     }
 }

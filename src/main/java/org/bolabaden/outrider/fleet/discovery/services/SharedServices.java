@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
 public record SharedServices(
-        List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
+        List<SharedRoute> routes, List<UnservedRoute> unserved, List<Refusal> refused, Registry registry) {
 
     /**
      * Discovery's knowledge of the fleet.
@@ -71,10 +71,10 @@ public record SharedServices(
         refused.removeFrom(hosts);
         TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
         PatternExceptions patterns = new PatternExceptions(hops.self(), hops.offers(), files, all.refused());
-        List<Unserved> yielded = new ArrayList<>();
+        List<UnservedRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
-        List<Unserved> unserved = new ArrayList<>(refused.unserved().toList());
+        List<UnservedRoute> unserved = new ArrayList<>(refused.unserved().toList());
         for (SharedRoute shared : all.routes()) {
             List<RouteVariant> variants = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
@@ -101,10 +101,10 @@ public record SharedServices(
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty()
                         && owners.isLeftToLabels(host.getKey().text()))
-                .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
+                .flatMap(host -> new LocalOnlyRefusals(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed = distinct(Stream.concat(
                         unserved.stream()
-                                .map(Unserved::requests)
+                                .map(UnservedRoute::requests)
                                 .filter(one -> mustBeRefused(one, all))
                                 .map(patterns::narrow),
                         Stream.concat(
@@ -114,7 +114,7 @@ public record SharedServices(
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
         Forwarding forwarding = forwarding(settings, hops, closed, known)
-                .withWaysBack(new WaysBack(settings, hops, known.containers()).of(routes, discovered));
+                .withWaysBack(new SpilloverRoutes(settings, hops, known.containers()).of(routes, discovered));
         return new SharedServices(routes, unserved, all.refused(), with(files, discovered, forwarding));
     }
 

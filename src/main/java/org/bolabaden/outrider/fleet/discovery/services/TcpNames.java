@@ -60,14 +60,14 @@ public record TcpNames(Set<String> hosts) {
     /**
      * Returns the routes of other nodes that this node does not serve over HTTPS because a TCP router has their host.
      */
-    Stream<Unserved> unserved(NodeName self, SharedRoute shared) {
+    Stream<UnservedRoute> unserved(NodeName self, SharedRoute shared) {
         OfferedRoute route = shared.route();
         return shared.owners().keySet().stream()
                 .filter(node -> !node.equals(self)
                         && servesHttps(route)
                         && hosts.contains(route.host().text()))
                 .limit(1)
-                .map(node -> new Unserved(
+                .map(node -> new UnservedRoute(
                         new Forwarding.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),
                         node,
                         "a TCP router of this node has the same name, and keeps it"));

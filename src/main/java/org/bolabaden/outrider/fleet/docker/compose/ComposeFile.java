@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -49,7 +49,7 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
     static ComposeFile read(SourceFile file) throws ConfigurationException {
         // Outrider's own YAML reader reports mistakes with their place. It refuses multi-line values, which Compose
         // accepts, so a second parser builds the tree.
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         Optional<Yaml> root = new YamlReader(mistakes, key -> true).read(file);
         JsonNode tree;
         try {
@@ -75,7 +75,7 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
         return new ComposeFile(file.path(), tree, places, tags(mistakes, name));
     }
 
-    private static List<String> tags(Mistakes mistakes, String name) {
+    private static List<String> tags(ErrorCollector mistakes, String name) {
         return mistakes.sorted().stream()
                 .filter(error -> error.message().startsWith(YamlReader.FOREIGN_TAG))
                 .map(error -> name + ":" + error.line())
@@ -83,7 +83,7 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
     }
 
     private static ConfigurationException foreign(SourceFile file) {
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         mistakes.add(SourcePosition.startOf(file.path()), "has no services, expected a Compose file");
         return new ConfigurationException(mistakes.sorted());
     }

@@ -30,7 +30,7 @@ public record ComposeProgram(List<List<String>> commands) {
 
     private static final Pattern UNSET = Pattern.compile("The \\\\?\"(\\w+)\\\\?\" variable is not set");
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int MOST_OUTPUT = 32 << 20;
+    private static final int MAX_OUTPUT = 32 << 20;
 
     /** The project with the services of all profiles; empty if Compose is missing or refuses the files. */
     Optional<JsonNode> config(List<Path> files, Map<String, String> environment) {
@@ -59,7 +59,7 @@ public record ComposeProgram(List<List<String>> commands) {
                 file -> words.addAll(List.of("--file", file.toAbsolutePath().toString())));
         words.addAll(List.of("--profile", "*", "config", "--format", "json"));
         words.addAll(List.of(options));
-        try (Commands commands = new Commands(new Commands.Manner(false, Duration.ZERO, MOST_OUTPUT))) {
+        try (Commands commands = new Commands(new Commands.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
             return commands.run(words, environment, LIMIT) instanceof Commands.Result.Ended ended && ended.exit() == 0
                     ? Optional.of(ended.output())
                     : Optional.empty();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.fleet.docker.Container;
 
@@ -55,7 +55,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         if (named.size() > 1 || !String.valueOf(first.getFileName()).matches("(docker-)?compose\\.ya?ml")) {
             return named;
         }
-        Mistakes mistakes = new Mistakes();
+        ErrorCollector mistakes = new ErrorCollector();
         Optional<SourceFile> override = Stream.of("compose", "docker-compose")
                 .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
                 .map(first::resolveSibling)

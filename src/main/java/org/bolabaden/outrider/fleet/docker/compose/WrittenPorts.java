@@ -14,7 +14,7 @@ final class WrittenPorts {
     private static final Pattern SHORT = Pattern.compile(
             "(?:(?:(?<address>\\[[0-9A-Fa-f:.]+]|[0-9A-Za-z.-]+):)?"
                     + "(?<published>[0-9]{1,5}(?:-[0-9]{1,5})?)?:)?(?<inside>[0-9]{1,5}(?:-[0-9]{1,5})?)(?:/(?<protocol>(?i:tcp|udp|sctp)))?");
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
 
     private WrittenPorts() {}
 
@@ -61,7 +61,7 @@ final class WrittenPorts {
         String[] ends = text.split("-", 2);
         int first = Integer.parseInt(ends[0]);
         int last = ends.length == 1 ? first : Integer.parseInt(ends[1]);
-        if (first < 1 || last < first || last > 65_535 || last - first > MOST) {
+        if (first < 1 || last < first || last > 65_535 || last - first > MAX) {
             throw new IllegalArgumentException(text);
         }
         return new int[] {first, last};

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
-import org.bolabaden.outrider.fleet.docker.AskedRouter;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
 import org.bolabaden.outrider.fleet.docker.LabelKeys;
 import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -27,7 +27,7 @@ record DropReason(String kind, String why, String next) {
      * @param namesakes the routers of the same name that containers ask for, this one included
      * @param needsEnable false if Traefik is known to take containers without {@code traefik.enable}
      */
-    static Optional<DropReason> of(AskedRouter asked, List<AskedRouter> namesakes, boolean needsEnable) {
+    static Optional<DropReason> of(DeclaredRouter asked, List<DeclaredRouter> namesakes, boolean needsEnable) {
         Container container = asked.container();
         return ofHealth(container)
                 .or(() -> ofTraefik1(asked))
@@ -58,7 +58,7 @@ record DropReason(String kind, String why, String next) {
         };
     }
 
-    private static Optional<DropReason> ofTraefik1(AskedRouter asked) {
+    private static Optional<DropReason> ofTraefik1(DeclaredRouter asked) {
         if (!asked.isOfTraefik1()) {
             return Optional.empty();
         }
@@ -85,7 +85,7 @@ record DropReason(String kind, String why, String next) {
                 "Rename the label '" + label + "' to '" + known + "'.");
     }
 
-    private static Optional<DropReason> misspelt(AskedRouter asked) {
+    private static Optional<DropReason> misspelt(DeclaredRouter asked) {
         return asked.container().labels().keySet().stream()
                 .filter(label -> LabelKeys.isDecoded(label) || label.equals(asked.label()))
                 .sorted()
@@ -108,12 +108,12 @@ record DropReason(String kind, String why, String next) {
                         "Remove the label '" + label + "', or correct it by Traefik's reference of Docker labels."));
     }
 
-    private static KeyTree services(AskedRouter asked) {
+    private static KeyTree services(DeclaredRouter asked) {
         return LabelAdapter.tree(asked.container().labels()).at(asked.protocol().key(), "services");
     }
 
     /** Every container needs a port, even if its routers lead to another container's service. */
-    private static Optional<DropReason> withoutPort(AskedRouter asked) {
+    private static Optional<DropReason> withoutPort(DeclaredRouter asked) {
         Container container = asked.container();
         KeyTree services = services(asked);
         List<String> names = services.keys().isEmpty() ? List.of(asked.name()) : services.keys();
@@ -139,7 +139,7 @@ record DropReason(String kind, String why, String next) {
                 && !server.at("url").exists();
     }
 
-    private static Optional<DropReason> withSeveralServices(AskedRouter asked) {
+    private static Optional<DropReason> withSeveralServices(DeclaredRouter asked) {
         List<String> services = services(asked).keys();
         if (services.size() < 2
                 || asked.container().label(asked.prefix() + "service").isPresent()) {
@@ -168,9 +168,9 @@ record DropReason(String kind, String why, String next) {
     }
 
     /** The containers of one Compose service may share a router. Others differ at least in the service that the router gets. */
-    private static Optional<DropReason> definedTwice(AskedRouter asked, List<AskedRouter> namesakes) {
+    private static Optional<DropReason> definedTwice(DeclaredRouter asked, List<DeclaredRouter> namesakes) {
         List<Container> containers =
-                namesakes.stream().map(AskedRouter::container).distinct().toList();
+                namesakes.stream().map(DeclaredRouter::container).distinct().toList();
         if (containers.stream().map(one -> definition(one, asked)).distinct().count() < 2) {
             return Optional.empty();
         }
@@ -182,10 +182,10 @@ record DropReason(String kind, String why, String next) {
                 containers.stream().map(Container::place).collect(Collectors.joining(" and ")) + " define the router "
                         + asked.name() + " differently",
                 "In the labels of " + renamed.place() + ", replace '.routers." + asked.name() + ".' by '.routers."
-                        + AskedRouter.routerName(renamed) + ".'."));
+                        + DeclaredRouter.routerName(renamed) + ".'."));
     }
 
-    private static List<Object> definition(Container container, AskedRouter asked) {
+    private static List<Object> definition(Container container, DeclaredRouter asked) {
         KeyTree section =
                 LabelAdapter.tree(container.labels()).at(asked.protocol().key());
         KeyTree router = section.at("routers", asked.name());

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.AskedRouter;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
@@ -25,19 +25,19 @@ import org.bolabaden.outrider.support.cause.VisitorStep;
  */
 public final class DroppedRouters {
     private final NodeName self;
-    private final List<AskedRouter> asked;
+    private final List<DeclaredRouter> asked;
     private final TraefikConfig traefik;
 
     public DroppedRouters(NodeName self, List<Container> running, TraefikConfig traefik) {
         this.self = self;
-        this.asked = running.stream().flatMap(AskedRouter::of).toList();
+        this.asked = running.stream().flatMap(DeclaredRouter::of).toList();
         this.traefik = traefik;
     }
 
     /** Returns one fault for each host of each such router. */
     public List<NameFault> all() {
-        Map<Boolean, List<AskedRouter>> byPresence = byPresence();
-        List<AskedRouter> dropped = byPresence.getOrDefault(false, List.of());
+        Map<Boolean, List<DeclaredRouter>> byPresence = byPresence();
+        List<DeclaredRouter> dropped = byPresence.getOrDefault(false, List.of());
         if (dropped.isEmpty()) {
             return List.of();
         }
@@ -54,7 +54,7 @@ public final class DroppedRouters {
                 .toList();
     }
 
-    private Map<Boolean, List<AskedRouter>> byPresence() {
+    private Map<Boolean, List<DeclaredRouter>> byPresence() {
         Map<String, List<Router>> byName =
                 routers().collect(Collectors.groupingBy(router -> key(router.protocol(), router.shortName())));
         return asked.stream()
@@ -74,8 +74,8 @@ public final class DroppedRouters {
     }
 
     /** If another router serves the host, a label of Traefik 1 or one without a fault was probably left there on purpose. */
-    private Stream<NameFault> faults(AskedRouter one, boolean needsEnable, Set<String> served) {
-        List<AskedRouter> namesakes = asked.stream()
+    private Stream<NameFault> faults(DeclaredRouter one, boolean needsEnable, Set<String> served) {
+        List<DeclaredRouter> namesakes = asked.stream()
                 .filter(other -> other.prefix().equals(one.prefix()))
                 .toList();
         Optional<DropReason> reason = DropReason.of(one, namesakes, needsEnable);
@@ -94,7 +94,7 @@ public final class DroppedRouters {
                                 !served.contains(host))));
     }
 
-    private DropReason withoutReason(AskedRouter one) {
+    private DropReason withoutReason(DeclaredRouter one) {
         if (routers().noneMatch(router -> router.provider().equals(LabelAdapter.PROVIDER))) {
             return new DropReason(
                     "no_provider",

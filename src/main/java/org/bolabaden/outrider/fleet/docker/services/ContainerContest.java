@@ -22,10 +22,10 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -158,14 +158,14 @@ public final class ContainerContest {
     }
 
     /** Returns the services whose copies on several nodes share the clients, although no label asks for that. */
-    public List<UnaskedPool> unaskedPools() {
+    public List<ImplicitPool> unaskedPools() {
         return named.entrySet().stream()
                 .filter(one -> one.getValue().runs() && !one.getValue().copies().isSaid())
-                .map(one -> new UnaskedPool(
+                .map(one -> new ImplicitPool(
                         new ServiceName(one.getKey()),
                         one.getKey(),
                         one.getValue().nodes(),
-                        UnaskedPool.Labels.OF_OUTRIDER))
+                        ImplicitPool.Labels.OF_OUTRIDER))
                 .filter(pool -> pool.nodes().size() > 1)
                 .toList();
     }

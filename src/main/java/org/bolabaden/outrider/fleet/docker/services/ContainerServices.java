@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
@@ -68,7 +68,7 @@ public record ContainerServices(
                 pool.copies(),
                 isPublic(pool, contest));
         if (backends.isEmpty()) {
-            service = service.with(pool.copies(), Optional.of(Turn.none("no container of it runs")), backends);
+            service = service.with(pool.copies(), Optional.of(ActiveCopy.none("no container of it runs")), backends);
         }
         return bound
                 ? service

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.files.JsonKeys;
  * others hold.
  */
 public final class PublishedServicesJson {
-    private static final int MOST = 10_000;
+    private static final int MAX = 10_000;
     private static final Set<String> KEYS =
             Set.of("section", "name", "port", "published", "since", "project", "gone", "copies", "public");
 
@@ -50,7 +50,7 @@ public final class PublishedServicesJson {
     public static List<PublishedService> read(JsonNode list) {
         List<PublishedService> services = new ArrayList<>();
         for (JsonNode one : list) {
-            if (services.size() < MOST) {
+            if (services.size() < MAX) {
                 service(one).ifPresent(services::add);
             }
         }

@@ -8,8 +8,8 @@ import java.util.Base64;
 import java.util.Optional;
 import org.bolabaden.outrider.support.files.FileVersion;
 import org.bolabaden.outrider.support.observe.SecretsInUse;
-import org.bolabaden.outrider.support.secret.SecretDoubts;
 import org.bolabaden.outrider.support.secret.SecretFile;
+import org.bolabaden.outrider.support.secret.SecretWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,9 +84,9 @@ public final class PeerToken {
      */
     public PeerKey keyForCertificates(Optional<Path> file) throws IOException {
         Loaded known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
-        if (known.text().length() < SecretDoubts.SHORTEST) {
+        if (known.text().length() < SecretWarnings.SHORTEST) {
             throw new IOException(
-                    "the token in peers.token_file is shorter than " + SecretDoubts.SHORTEST + " characters");
+                    "the token in peers.token_file is shorter than " + SecretWarnings.SHORTEST + " characters");
         }
         return known.key();
     }

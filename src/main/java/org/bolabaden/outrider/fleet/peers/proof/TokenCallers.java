@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * <p>All loopback addresses count as one, because a program that can listen at one of them can listen at each.
  */
 public final class TokenCallers {
-    private static final int MOST = 1_024;
+    private static final int MAX = 1_024;
     private static final int MISSED = 3;
     // The longest gap between a peer's requests that is taken for its polling interval: the maximum of peers.interval,
     // plus a margin.
@@ -51,7 +51,7 @@ public final class TokenCallers {
                 .filter(between -> between <= LONGEST.toNanos())
                 .orElse(0L);
         calls.put(machine(from), new Call(key, now, Math.max(since, interval.toNanos())));
-        if (calls.size() > MOST) {
+        if (calls.size() > MAX) {
             calls.remove(calls.keySet().iterator().next());
         }
     }

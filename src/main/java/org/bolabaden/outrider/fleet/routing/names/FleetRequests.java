@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
@@ -28,14 +28,14 @@ public final class FleetRequests {
     private final HopChoices fleet;
     private final LabelledServices labelled;
     private final Map<String, List<Refusal>> refusedByHost;
-    private final Map<SniName, PassedName> passed;
+    private final Map<SniName, PassthroughName> passed;
 
-    public FleetRequests(HopChoices fleet, HostOwners owners, LabelledServices labelled, List<PassedName> passed) {
+    public FleetRequests(HopChoices fleet, HostOwners owners, LabelledServices labelled, List<PassthroughName> passed) {
         this.fleet = fleet;
         this.labelled = labelled;
         this.refusedByHost = owners.ownership().refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host().text()));
-        this.passed = passed.stream().collect(Collectors.toMap(PassedName::name, name -> name));
+        this.passed = passed.stream().collect(Collectors.toMap(PassthroughName::name, name -> name));
     }
 
     static int port(EdgeScheme scheme) {
@@ -131,7 +131,7 @@ public final class FleetRequests {
         }
         if (claim.isPassed()) {
             return Optional.ofNullable(passed.get(SniName.ofClaim(claim)))
-                    .map(PassedName::reason)
+                    .map(PassthroughName::reason)
                     .filter(reason -> !reason.isEmpty());
         }
         return claim.hasHost()

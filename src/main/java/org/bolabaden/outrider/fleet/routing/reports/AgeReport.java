@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
 import org.bolabaden.outrider.fleet.holder.Rank;
 
 /**
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.holder.Rank;
  * @param begun when the node began without state; it says so for ten minutes
  * @param remembered the ages that it remembers for its peers
  */
-public record AgeReport(Optional<Instant> begun, List<RememberedAge> remembered) {
+public record AgeReport(Optional<Instant> begun, List<ClaimAge> remembered) {
 
     /** The report of a node that has nothing to say about ages, or of a release before ages. */
     public static final AgeReport NONE = new AgeReport(Optional.empty(), List.of());
@@ -28,8 +28,8 @@ public record AgeReport(Optional<Instant> begun, List<RememberedAge> remembered)
                 begun,
                 ranks.stream()
                         .filter(rank -> !rank.ended() && !rank.claim().node().equals(self))
-                        .map(rank -> new RememberedAge(
-                                rank.claim().node(), rank.claim().id(), rank.since()))
+                        .map(rank ->
+                                new ClaimAge(rank.claim().node(), rank.claim().id(), rank.since()))
                         .toList());
     }
 

@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.RememberedAge;
+import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** Writes and reads an {@link AgeReport} as JSON. An invalid entry is left out, and the others hold. */
 public final class AgeReportJson {
 
-    private static final int MOST = 10_000;
+    private static final int MAX = 10_000;
     private static final String BEGUN = "begun";
     private static final String REMEMBERED = "remembered";
 
@@ -37,18 +37,18 @@ public final class AgeReportJson {
                 from.path(REMEMBERED)
                         .valueStream()
                         .flatMap(AgeReportJson::age)
-                        .limit(MOST)
+                        .limit(MAX)
                         .toList());
     }
 
-    private static Stream<RememberedAge> age(JsonNode from) {
+    private static Stream<ClaimAge> age(JsonNode from) {
         String node = from.path("node").asText();
         if (!HostName.isValid(node)) {
             return Stream.empty();
         }
         return time(from.path("since")).stream()
                 .map(since ->
-                        new RememberedAge(new NodeName(node), from.path("claim").asText(), since));
+                        new ClaimAge(new NodeName(node), from.path("claim").asText(), since));
     }
 
     private static Optional<Instant> time(JsonNode from) {

@@ -25,8 +25,8 @@ import org.bolabaden.outrider.fleet.ownership.Claim.Requests;
 import org.bolabaden.outrider.fleet.ownership.Claim.Sharing;
 import org.bolabaden.outrider.fleet.ownership.Claim.Source;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
-import org.bolabaden.outrider.fleet.traefik.model.Reach;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,7 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
         Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
         route.variants().forEach((scheme, variant) -> priorities.put(scheme, variant.priority()));
         String host = route.host().text();
-        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == Reach.ALL;
+        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(host) == RuleCoverage.ALL;
         return new Claim(
                 route.host(),
                 0,

@@ -19,12 +19,12 @@ import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.Rank;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.Worded;
 
 /** A {@link HolderReport} as JSON. An invalid entry is left out, and the others hold. Equal reports give equal text. */
 @RegisterForReflection(ignoreNested = false)
@@ -36,19 +36,19 @@ public record HolderReportJson(
         Optional<List<NoteJson>> notes,
         Optional<Boolean> unsure)
         implements JsonRecord {
-    private static final int MOST = 20_000;
+    private static final int MAX = 20_000;
     private static final int LONGEST_TEXT = 600;
     // A counter at the end of the range would overflow at its next change.
     private static final long HIGHEST_COUNT = 1L << 52;
 
     record PlaceJson(String kind, String host, String detail) {
-        static PlaceJson of(Place place) {
+        static PlaceJson of(PortOrName place) {
             return new PlaceJson(place.kind().word(), place.host(), place.detail());
         }
 
-        Stream<Place> read() {
-            return Worded.of(Place.Kind.values(), kind).stream()
-                    .map(known -> new Place(known, line(host), line(detail)));
+        Stream<PortOrName> read() {
+            return LowerCaseEnum.of(PortOrName.Kind.values(), kind).stream()
+                    .map(known -> new PortOrName(known, line(host), line(detail)));
         }
     }
 
@@ -106,7 +106,7 @@ public record HolderReportJson(
                                     revision,
                                     holder.read(),
                                     Copies.reported(copies),
-                                    Worded.of(Holder.Standing.values(), standing)
+                                    LowerCaseEnum.of(Holder.Standing.values(), standing)
                                             .orElse(Holder.Standing.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
                                     new Holder.Names(line(service), line(container)),
@@ -137,7 +137,7 @@ public record HolderReportJson(
         }
 
         Stream<CopyNote> read() {
-            return Worded.of(CopyNote.Kind.values(), kind).stream()
+            return LowerCaseEnum.of(CopyNote.Kind.values(), kind).stream()
                     .filter(_ -> HostName.isValid(copy.node()))
                     .flatMap(known -> place.read().map(at -> new CopyNote(known, at, copy.read())));
         }
@@ -177,20 +177,21 @@ public record HolderReportJson(
         });
         Map<CopyState.Of, CopyState> checked = new HashMap<>();
         states.stream()
-                .limit(MOST)
+                .limit(MAX)
                 .filter(one -> HostName.isValid(one.node()))
                 .forEach(one -> one.place()
                         .read()
                         .forEach(place -> checked.put(
                                 new CopyState.Of(place, new NodeName(one.node())),
-                                Worded.of(CopyState.values(), one.state()).orElse(CopyState.DOWN))));
+                                LowerCaseEnum.of(CopyState.values(), one.state())
+                                        .orElse(CopyState.DOWN))));
         return new HolderReport(
-                places.stream().limit(MOST).flatMap(HeldPlace::read).toList(),
-                ranks.stream().limit(MOST).flatMap(RankJson::read).toList(),
+                places.stream().limit(MAX).flatMap(HeldPlace::read).toList(),
+                ranks.stream().limit(MAX).flatMap(RankJson::read).toList(),
                 nodes,
                 checked,
                 notes.orElse(List.of()).stream()
-                        .limit(MOST)
+                        .limit(MAX)
                         .flatMap(NoteJson::read)
                         .toList(),
                 unsure.orElse(false));

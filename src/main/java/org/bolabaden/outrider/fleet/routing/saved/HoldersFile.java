@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.process.BootId;
 
 /** The file {@code holders.json} in the state directory, which holds a {@link HolderLedger}. */
@@ -30,7 +30,7 @@ final class HoldersFile {
             implements JsonRecord {
         HolderLedger toLedger() {
             HolderLedger stored = HolderLedger.of(
-                    Worded.of(HolderLedger.Knowledge.values(), knowledge).orElse(HolderLedger.Knowledge.LOST),
+                    LowerCaseEnum.of(HolderLedger.Knowledge.values(), knowledge).orElse(HolderLedger.Knowledge.LOST),
                     waits,
                     holders.toReport());
             return boot.map(BootId.read()::equals).orElse(true) ? stored : stored.afterBoot();

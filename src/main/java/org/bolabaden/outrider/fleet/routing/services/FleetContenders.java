@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 
@@ -50,12 +50,12 @@ public record FleetContenders(
     public Contenders all(HolderLedger known, boolean dockerRead, boolean traefikRead) {
         List<Claim> asking = asking().toList();
         Set<String> hosts =
-                known.holders().keySet().stream().map(Place::host).collect(Collectors.toCollection(HashSet::new));
+                known.holders().keySet().stream().map(PortOrName::host).collect(Collectors.toCollection(HashSet::new));
         asking.stream()
                 .filter(claim -> claim.copies().takesTurns())
                 .forEach(claim -> hosts.add(claim.host().text()));
         NameOwners rules = new NameOwners(files, nodes);
-        Map<Place, List<Contender>> byPlace = Contenders.grouped(
+        Map<PortOrName, List<Contender>> byPlace = Contenders.grouped(
                 asking.stream()
                         .filter(claim -> !claim.hasHost()
                                 || (hosts.contains(claim.host().text())
@@ -95,7 +95,7 @@ public record FleetContenders(
 
     /** Returns the claim's application once for each Compose project that runs it on that node. */
     private Stream<ApplicationId> applications(Claim claim, List<CopyNote> notes) {
-        Place place = claim.place();
+        PortOrName place = claim.place();
         ApplicationId application = ApplicationId.of(claim);
         if (place.isPort()) {
             return Stream.of(application);
@@ -136,7 +136,7 @@ public record FleetContenders(
     }
 
     /** Returns true if this node's container is known to be removed. Only Docker can tell that, so a router from a file never is. */
-    public boolean isRemoved(Place place, CopyId id) {
+    public boolean isRemoved(PortOrName place, CopyId id) {
         if (!place.isByOwnLabel() && !id.application().name().endsWith("@" + LabelAdapter.PROVIDER)) {
             return false;
         }
@@ -146,13 +146,13 @@ public record FleetContenders(
     }
 
     /** Docker on the new host of a restored node has none of its containers, although no operator has removed them. */
-    private boolean awaitsRestore(Place place) {
+    private boolean awaitsRestore(PortOrName place) {
         return gone.of(self).stream()
                 .filter(MissingName::isNotRestored)
                 .map(MissingName::name)
                 .anyMatch(name -> name.hasHost()
                         ? name.host().equals(place.host())
-                        : Place.port(name.port()).equals(place));
+                        : PortOrName.port(name.port()).equals(place));
     }
 
     /** Returns the ids of this node's stopped names that have to stay among its offers. */

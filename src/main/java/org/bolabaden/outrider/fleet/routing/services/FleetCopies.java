@@ -43,7 +43,7 @@ public final class FleetCopies {
             DiscoveredState state,
             HostOwners owners,
             LabelledServices labelled,
-            List<PassedService> names,
+            List<PassthroughService> names,
             Holdings holdings) {
         this.holdings = holdings;
         this.state = state;

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
@@ -78,7 +78,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
     }
 
     private static Optional<Refusal> secondCopy(Claim claim, Holdings holdings, NodeStates nodes) {
-        Place place = claim.place();
+        PortOrName place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new CopyId(nodes.present(claim.node()), ApplicationId.of(name)))
                 .map(why -> Refusal.of(claim, Refusal.Kind.SECOND_COPY, why.reason()));

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.docker.services.TakenPort;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.UnaskedPool;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 
 /**
@@ -43,7 +43,7 @@ public record LabelledServices(
         Map<String, String> withoutPort,
         List<TakenPort> taken,
         Set<String> names,
-        List<UnaskedPool> pools) {
+        List<ImplicitPool> pools) {
 
     public static LabelledServices of(
             Configuration files,

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.Turn;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
 public record ServiceTurns(Holdings holdings, NodeStates nodes) {
@@ -62,7 +62,7 @@ public record ServiceTurns(Holdings holdings, NodeStates nodes) {
     }
 
     private Optional<Service> inTurn(Service service, Predicate<NodeName> binding) {
-        return holdings.at(Place.of(service))
+        return holdings.at(PortOrName.of(service))
                 .flatMap(holding -> holding.turn()
                         .filter(turn -> turn.node().map(binding::test).orElse(true))
                         .flatMap(turn -> among(service, turn))
@@ -76,7 +76,7 @@ public record ServiceTurns(Holdings holdings, NodeStates nodes) {
     }
 
     /** A node without a copy may reach the one in turn only by way of another copy's node, which then passes the requests on. */
-    private Optional<Turn> among(Service service, Turn turn) {
+    private Optional<ActiveCopy> among(Service service, ActiveCopy turn) {
         boolean relayed = service.route().isPresent()
                 && !service.hasLocal()
                 && turn.node().isPresent();

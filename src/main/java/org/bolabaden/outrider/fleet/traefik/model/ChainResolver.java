@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.Passage.Source;
-import org.bolabaden.outrider.fleet.traefik.model.Passage.Step;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain.Source;
+import org.bolabaden.outrider.fleet.traefik.model.RequestChain.Step;
 
 /**
  * Follows a request from an entry point through routers, their children, chains of middlewares and services.
@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Passage.Step;
  */
 public final class ChainResolver {
     private static final int DEEPEST = 10;
-    private static final int MOST_CHAINS = 100;
-    private static final int MOST_PASSAGES = 1_000;
+    private static final int MAX_CHAINS = 100;
+    private static final int MAX_PASSAGES = 1_000;
 
     private final TraefikConfig config;
     private final Map<String, List<Router>> children = new HashMap<>();
@@ -40,7 +40,7 @@ public final class ChainResolver {
      *
      * @param entryPoint its name; one that the configuration does not have adds no middlewares
      */
-    public List<Passage> passages(Router root, String entryPoint) {
+    public List<RequestChain> passages(Router root, String entryPoint) {
         EntryPoint known = config.entryPoints().get(entryPoint);
         List<String> defaults = known != null && root.protocol() == Protocol.HTTP
                 ? known.middlewares().stream().map(root::qualify).toList()
@@ -48,15 +48,16 @@ public final class ChainResolver {
         List<String> listed = root.middlewares();
         // The API has put the entry point's middlewares in front of the router's own.
         boolean included = Collections.indexOfSubList(listed, defaults) == 0;
-        Passage start =
-                new Passage(List.of(), steps(root.protocol(), defaults, Source.ENTRY_POINT, entryPoint), List.of());
-        List<Passage> found = new ArrayList<>();
+        RequestChain start = new RequestChain(
+                List.of(), steps(root.protocol(), defaults, Source.ENTRY_POINT, entryPoint), List.of());
+        List<RequestChain> found = new ArrayList<>();
         follow(start, root, included ? listed.subList(defaults.size(), listed.size()) : listed, found);
         return List.copyOf(found);
     }
 
-    private void follow(Passage before, Router router, List<String> middlewares, List<Passage> found) {
-        Passage passage = before.with(router).with(steps(router.protocol(), middlewares, Source.ROUTER, router.name()));
+    private void follow(RequestChain before, Router router, List<String> middlewares, List<RequestChain> found) {
+        RequestChain passage =
+                before.with(router).with(steps(router.protocol(), middlewares, Source.ROUTER, router.name()));
         List<Router> next =
                 router.protocol() == Protocol.HTTP ? children.getOrDefault(router.name(), List.of()) : List.of();
         if (!router.service().isEmpty()) {
@@ -65,7 +66,7 @@ public final class ChainResolver {
             found.add(passage);
         }
         for (Router child : next) {
-            if (passage.routers().size() >= DEEPEST || found.size() >= MOST_PASSAGES) {
+            if (passage.routers().size() >= DEEPEST || found.size() >= MAX_PASSAGES) {
                 found.add(passage.with(List.of(new Step(
                         Middleware.unknown(Protocol.HTTP, child.name()), Source.ROUTER, router.name(), child.name()))));
                 return;
@@ -74,20 +75,20 @@ public final class ChainResolver {
         }
     }
 
-    private void follow(Passage before, Protocol protocol, String name, List<Passage> found) {
+    private void follow(RequestChain before, Protocol protocol, String name, List<RequestChain> found) {
         TraefikService service = config.of(protocol).services().get(name);
         if (service == null) {
             found.add(before.with(TraefikService.unknown(protocol, name)));
             return;
         }
-        if (before.services().size() >= DEEPEST || found.size() >= MOST_PASSAGES) {
+        if (before.services().size() >= DEEPEST || found.size() >= MAX_PASSAGES) {
             // Stop at the limit of depth or of paths. The rest may have middlewares, so an unknown middleware stands
             // for them.
             found.add(before.with(TraefikService.unknown(protocol, name))
                     .with(List.of(new Step(Middleware.unknown(protocol, name), Source.SERVICE, name, name))));
             return;
         }
-        Passage passage = before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
+        RequestChain passage = before.with(service).with(steps(protocol, service.middlewares(), Source.SERVICE, name));
         List<String> next = service.children();
         if (next.isEmpty()) {
             found.add(passage);
@@ -132,7 +133,7 @@ public final class ChainResolver {
             if (!middleware.type().equals("chain")) {
                 return Stream.of(middleware);
             }
-            if (depth >= DEEPEST || ++opened > MOST_CHAINS) {
+            if (depth >= DEEPEST || ++opened > MAX_CHAINS) {
                 return Stream.of(Middleware.unknown(protocol, name));
             }
             return middleware.settings().at("middlewares").texts().stream()

@@ -19,7 +19,7 @@ public final class HostPatterns {
     public static List<ClaimedHost> in(Rule rule) {
         List<ClaimedHost> found =
                 domains(rule).map(MatcherDomain::pattern).distinct().sorted().toList();
-        return found.isEmpty() || rule.reachOfAnyHost() != Reach.NOTHING
+        return found.isEmpty() || rule.reachOfAnyHost() != RuleCoverage.NOTHING
                 ? List.of()
                 : found.stream()
                         .filter(pattern -> example(rule, pattern).isPresent())

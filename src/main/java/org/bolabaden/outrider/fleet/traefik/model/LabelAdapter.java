@@ -11,7 +11,7 @@ public final class LabelAdapter {
     public static final String PROVIDER = "docker";
 
     // No label of Traefik has this many dot-separated keys.
-    private static final int MOST_KEYS = 12;
+    private static final int MAX_KEYS = 12;
 
     private LabelAdapter() {}
 
@@ -23,7 +23,7 @@ public final class LabelAdapter {
     public static KeyTree tree(Map<String, String> labels) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         new TreeMap<>(labels).forEach((label, value) -> {
-            String[] keys = label.split("\\.", MOST_KEYS);
+            String[] keys = label.split("\\.", MAX_KEYS);
             ObjectNode table = root;
             for (int at = 0; at < keys.length - 1; at++) {
                 table = new KeyTree(table).at(keys[at]).node() instanceof ObjectNode known

@@ -45,7 +45,7 @@ final class Matchers {
     private static boolean isSafeToCompile(String pattern) {
         boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
         return pattern.length() <= LONGEST_PATTERN
-                && RegexSize.of(pattern) <= RegexSize.MOST
+                && RegexSize.of(pattern) <= RegexSize.MAX
                 && !(beyondAscii && pattern.contains("(?"));
     }
 
@@ -55,14 +55,16 @@ final class Matchers {
                 : Optional.empty();
     }
 
-    static Reach reach(Matcher matcher, String host) {
+    static RuleCoverage reach(Matcher matcher, String host) {
         if (isOfPath(matcher)) {
-            return matcher.name().equals("pathprefix") && matcher.argument().equals("/") ? Reach.ALL : Reach.PATHS;
+            return matcher.name().equals("pathprefix") && matcher.argument().equals("/")
+                    ? RuleCoverage.ALL
+                    : RuleCoverage.PATHS;
         }
         return switch (answer(matcher, host, "/")) {
-            case YES -> Reach.ALL;
-            case PERHAPS -> Reach.SOME;
-            case NO -> Reach.NOTHING;
+            case YES -> RuleCoverage.ALL;
+            case PERHAPS -> RuleCoverage.SOME;
+            case NO -> RuleCoverage.NOTHING;
         };
     }
 

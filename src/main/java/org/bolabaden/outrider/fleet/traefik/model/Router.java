@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.traefik.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /**
  * A router of Traefik with its definition.
@@ -114,8 +114,8 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
     /** Returns Traefik's errors and warnings about the router, without the secrets that they may quote. */
     public String errors() {
         String errors = String.join("; ", definition.at("error").texts());
-        // An error about a rule may quote a single value of it, which ShownRule would not recognise.
-        if (ABOUT_A_RULE.matcher(errors).find() && !ShownRule.of(ruleText()).equals(ruleText())) {
+        // An error about a rule may quote a single value of it, which RuleRedactor would not recognise.
+        if (ABOUT_A_RULE.matcher(errors).find() && !RuleRedactor.of(ruleText()).equals(ruleText())) {
             return "its rule is wrong";
         }
         return QUOTED_LOGIN.matcher(errors).replaceFirst("$1");

@@ -115,10 +115,12 @@ public sealed interface Rule {
     }
 
     /** Which of the host's requests the rule takes. */
-    default Reach reach(String host) {
+    default RuleCoverage reach(String host) {
         return switch (this) {
-            case All all -> all.parts().stream().map(part -> part.reach(host)).reduce(Reach.ALL, Reach::and);
-            case Any any -> any.parts().stream().map(part -> part.reach(host)).reduce(Reach.NOTHING, Reach::or);
+            case All all ->
+                all.parts().stream().map(part -> part.reach(host)).reduce(RuleCoverage.ALL, RuleCoverage::and);
+            case Any any ->
+                any.parts().stream().map(part -> part.reach(host)).reduce(RuleCoverage.NOTHING, RuleCoverage::or);
             case Not not -> not.part().reach(host).not();
             case Matcher matcher -> Matchers.reach(matcher, host);
         };
@@ -126,14 +128,14 @@ public sealed interface Rule {
 
     /** Returns true if the rule may take a request for the host. */
     default boolean mayTake(String host) {
-        return reach(host) != Reach.NOTHING;
+        return reach(host) != RuleCoverage.NOTHING;
     }
 
     /**
      * Returns which requests the rule matches for a host that it does not name. A catch-all, or a rule about paths
      * alone, matches at least some.
      */
-    default Reach reachOfAnyHost() {
+    default RuleCoverage reachOfAnyHost() {
         return reach("no-such-host.invalid");
     }
 

@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads YAML into a key tree, with aliases followed and merge keys merged. Every scalar becomes text, as in Traefik. */
 final class YamlTree implements YamlComposer.Builder<JsonNode> {
-    private static final int MOST_VALUES = 1_000_000;
+    private static final int MAX_VALUES = 1_000_000;
 
     private YamlTree() {}
 
@@ -23,7 +23,7 @@ final class YamlTree implements YamlComposer.Builder<JsonNode> {
      * @throws YamlEngineException if it is not valid
      */
     static KeyTree read(String text) {
-        return new YamlComposer<>(text, new CoreSchema(), MOST_VALUES, new YamlTree())
+        return new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new YamlTree())
                 .document()
                 .map(KeyTree::new)
                 .orElse(KeyTree.MISSING);

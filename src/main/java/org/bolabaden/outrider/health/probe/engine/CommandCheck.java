@@ -14,7 +14,7 @@ final class CommandCheck extends TimedTask {
     /**
      * The most commands that run at once; the others wait. A process costs a thousand times as much as a connection.
      */
-    static final int MOST = 16;
+    static final int MAX = 16;
 
     private static final Result FAULT = new Result.NotStarted("a bug in Outrider");
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class DueQueue<E extends DueQueue.Entry> {
     private static final int ABSENT = -1;
 
-    private static final int LEAST_CAPACITY = 64;
+    private static final int MIN_CAPACITY = 64;
 
     // An entry keeps one slot while it is queued, and the heap moves only numbers. Touching the entries would be the
     // main cost
@@ -67,7 +67,7 @@ final class DueQueue<E extends DueQueue.Entry> {
     }
 
     private void grow() {
-        int capacity = Math.max(LEAST_CAPACITY, 2 * size);
+        int capacity = Math.max(MIN_CAPACITY, 2 * size);
         entryBySlot = Arrays.copyOf(entryBySlot, capacity);
         placeBySlot = Arrays.copyOf(placeBySlot, capacity);
         times = Arrays.copyOf(times, capacity);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * waits for the edge is counted, not that in which this process computes. Confined to the loop's thread.
  */
 final class EdgeHandshake {
-    private static final int MOST_ROUND_TRIPS = 2;
+    private static final int MAX_ROUND_TRIPS = 2;
 
     private final ScheduledCheck target;
     private final EdgeQueue queue;
@@ -36,7 +36,7 @@ final class EdgeHandshake {
     void connected(long nanos, boolean tls) {
         budget.connected(nanos);
         queue.connected(target);
-        waited = -MOST_ROUND_TRIPS * nanos;
+        waited = -MAX_ROUND_TRIPS * nanos;
         if (!tls) {
             queue.remove(target);
         }

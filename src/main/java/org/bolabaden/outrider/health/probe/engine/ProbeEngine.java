@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.observe.LastResults;
  * other. All methods may be called from any thread and return at once.
  */
 public final class ProbeEngine implements Stage {
-    private static final int MOST_SINGLE_CHECKS = 1024;
+    private static final int MAX_SINGLE_CHECKS = 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final ProbeSettings settings;
@@ -194,9 +194,9 @@ public final class ProbeEngine implements Stage {
 
     private CompletionStage<ProbeResult> single(
             PreparedCheck plan, BiConsumer<PreparedCheck, CompletableFuture<ProbeResult>> start) {
-        if (singleChecks.size() >= MOST_SINGLE_CHECKS) {
+        if (singleChecks.size() >= MAX_SINGLE_CHECKS) {
             return CompletableFuture.failedFuture(
-                    new RejectedExecutionException("already " + MOST_SINGLE_CHECKS + " single checks under way"));
+                    new RejectedExecutionException("already " + MAX_SINGLE_CHECKS + " single checks under way"));
         }
         CompletableFuture<ProbeResult> future = new CompletableFuture<>();
         long number = asked.incrementAndGet();

@@ -54,7 +54,7 @@ final class Resolver {
     static final String NOT_ASKED = "not_asked";
 
     /** Bounds the addresses kept for a name, since each is checked and a name server can return thousands. */
-    private static final int MOST = 16;
+    private static final int MAX = 16;
 
     private static final String NOT_FOUND = "not_found";
 
@@ -255,7 +255,7 @@ final class Resolver {
 
     private void found(String host, Name name, Lookup lookup, List<InetAddress> addresses) {
         List<InetAddress> before = name.addresses;
-        name.addresses = addresses.stream().distinct().limit(MOST).toList();
+        name.addresses = addresses.stream().distinct().limit(MAX).toList();
         name.doubted = false;
         name.foundAt = clock.getAsLong();
         name.usable = USABLE;

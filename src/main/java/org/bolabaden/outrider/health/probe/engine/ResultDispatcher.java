@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  */
 final class ResultDispatcher {
     // The least delay between checks, so that a listener that asks for none cannot flood a backend.
-    private static final long LEAST_DELAY = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MIN_DELAY = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ProbeListener listener;
     private final OncePerMinute broken;
@@ -41,11 +41,11 @@ final class ResultDispatcher {
     long finished(ScheduledCheck target, ProbeResult result) {
         answer(target, result);
         if (!target.regular && target.echoOf == null) {
-            return LEAST_DELAY;
+            return MIN_DELAY;
         }
         try {
             Duration delay = listener.onResult(target.plan.backend, result);
-            return Math.max(LEAST_DELAY, delay.toNanos());
+            return Math.max(MIN_DELAY, delay.toNanos());
         } catch (RuntimeException e) {
             reportFailure(e);
             return target.plan.intervalNanos;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningChecks {
     private final ConcurrencyLimit sockets;
-    private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MOST);
+    private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MAX);
     /** The message for waiting checks, if the limit of open files is lower than {@code max_concurrent}. */
     private final Optional<String> fewDescriptors;
 

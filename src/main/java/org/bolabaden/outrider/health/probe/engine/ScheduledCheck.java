@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ScheduledCheck extends DueQueue.Entry {
     // Bounds the addresses for which a port check remembers whether the server hangs up after accepting. Beyond it, all
     // are forgotten and tested anew.
-    private static final int MOST_ADDRESSES = 32;
+    private static final int MAX_ADDRESSES = 32;
     // After this many timeouts, a backend's checks may not use the connections reserved for backends that answer. It
     // equals the default number of failures that take a backend out, so the deciding checks are not held up.
     private static final int SILENT_AFTER = 3;
@@ -131,7 +131,7 @@ final class ScheduledCheck extends DueQueue.Entry {
         }
         ScheduledCheck whole = whole();
         Map<InetSocketAddress, HangUpWatch> known = whole.hangUps;
-        if (known == null || known.size() > MOST_ADDRESSES) {
+        if (known == null || known.size() > MAX_ADDRESSES) {
             known = new HashMap<>(2);
             whole.hangUps = known;
         }

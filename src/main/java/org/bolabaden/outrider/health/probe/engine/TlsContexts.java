@@ -15,7 +15,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.tls.AnyCertificate;
-import org.bolabaden.outrider.support.tls.BrowserNames;
+import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
 import org.bolabaden.outrider.support.tls.CheckTls;
 import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -31,7 +31,7 @@ final class TlsContexts {
     private static final int SESSION_SECONDS = 60;
 
     // Bounds the cached contexts, so that a registry that keeps naming new files cannot fill the memory.
-    private static final int MOST_FILES = 1_000;
+    private static final int MAX_FILES = 1_000;
 
     private final Supplier<SSLContext> system;
     private final Map<Needed, Loaded> loaded = new ConcurrentHashMap<>();
@@ -68,7 +68,7 @@ final class TlsContexts {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (!HostName.isAddress(name)) {
-            parameters.setServerNames(List.of(BrowserNames.asked(name)));
+            parameters.setServerNames(List.of(BrowserNameVerifier.asked(name)));
         }
         if (peer.http2()) {
             parameters.setApplicationProtocols(new String[] {"h2"});
@@ -89,7 +89,7 @@ final class TlsContexts {
             if (known != null && known.stamps().equals(stamps)) {
                 return known.context();
             }
-            if (loaded.size() >= MOST_FILES) {
+            if (loaded.size() >= MAX_FILES) {
                 loaded.clear();
             }
             SSLContext context = read(files);
@@ -108,7 +108,9 @@ final class TlsContexts {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     keys,
-                    files.host.map(host -> BrowserNames.verifying(host, trust)).orElse(trust),
+                    files.host
+                            .map(host -> BrowserNameVerifier.verifying(host, trust))
+                            .orElse(trust),
                     null);
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;

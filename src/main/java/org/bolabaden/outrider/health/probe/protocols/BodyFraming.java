@@ -6,7 +6,7 @@ package org.bolabaden.outrider.health.probe.protocols;
  */
 final class BodyFraming {
     // Bounds a chunk's size line. Servers send no chunk extensions, so a line without end is hostile.
-    private static final int MOST_LINE_BYTES = 1024;
+    private static final int MAX_LINE_BYTES = 1024;
 
     /** The role of one byte in the body's stream. */
     enum Part {
@@ -73,7 +73,7 @@ final class BodyFraming {
 
     private Part sizeLine(byte read) {
         lineBytes++;
-        if (lineBytes > MOST_LINE_BYTES) {
+        if (lineBytes > MAX_LINE_BYTES) {
             return Part.BROKEN;
         }
         if (read == '\n') {

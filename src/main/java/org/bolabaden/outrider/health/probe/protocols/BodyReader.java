@@ -5,7 +5,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 
 /** Feeds an HTTP body to its matcher, whatever its framing. Only the first 64 KiB are looked at. */
 public final class BodyReader {
-    public static final int MOST_BODY_BYTES = 64 * 1024;
+    public static final int MAX_BODY_BYTES = 64 * 1024;
     /** The body, or its first 64 KiB, lacks what was expected. */
     static final NextStep MISMATCH = new NextStep.Failed(FailureReason.Kind.BODY_MISMATCH);
 
@@ -32,7 +32,7 @@ public final class BodyReader {
                     if (matcher.accept(read)) {
                         return NextStep.PASSED;
                     }
-                    if (seen == MOST_BODY_BYTES) {
+                    if (seen == MAX_BODY_BYTES) {
                         return judgement();
                     }
                 }

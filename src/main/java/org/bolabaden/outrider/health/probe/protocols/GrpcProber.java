@@ -24,13 +24,13 @@ public final class GrpcProber implements Http2Prober.Answer {
     private static final Kind GRPC = new Kind("grpc");
 
     /** The largest gRPC answer that is accepted; it leaves room for a few unknown fields. */
-    static final int MOST_BYTES = 4 * 1024;
+    static final int MAX_BYTES = 4 * 1024;
 
     private static final AsciiString PATH = AsciiString.cached("/grpc.health.v1.Health/Check");
     private static final int FIELD_1_TEXT = (1 << 3) | 2;
     private static final int FIELD_1_NUMBER = 1 << 3;
 
-    private final ByteBuffer message = ByteBuffer.allocate(MOST_BYTES);
+    private final ByteBuffer message = ByteBuffer.allocate(MAX_BYTES);
     private int status;
 
     /** The gRPC request that each check of a backend sends. */

@@ -19,7 +19,7 @@ final class HeaderScanner {
 
     private static final int FRAMING_LINE = 128;
     static final int EXPECTED_LINE = 2048;
-    private static final int MOST_VALUES = 16;
+    private static final int MAX_VALUES = 16;
 
     private final Set<String> expected;
     private final Map<String, List<String>> values = new HashMap<>();
@@ -68,7 +68,7 @@ final class HeaderScanner {
         String shown = written.substring(colon + 1).strip();
         if (expected.contains(name)) {
             List<String> known = values.computeIfAbsent(name, first -> new ArrayList<>());
-            if (known.size() < MOST_VALUES) {
+            if (known.size() < MAX_VALUES) {
                 known.add(shown);
             }
         }

@@ -27,9 +27,9 @@ import org.bolabaden.outrider.health.probe.PeerDetails;
  * <p>A peer can make it hold one block of headers (16 KiB) and one frame (16 KiB), and have it read 256 KiB in all.
  */
 final class Http2Prober implements Prober {
-    static final int MOST_BYTES = 256 * 1024;
+    static final int MAX_BYTES = 256 * 1024;
 
-    private static final int MOST_HEADER_BYTES = 16 * 1024;
+    private static final int MAX_HEADER_BYTES = 16 * 1024;
 
     private final Request request;
     private final Answer answer;
@@ -104,7 +104,7 @@ final class Http2Prober implements Prober {
     @Override
     public NextStep received(ByteBuffer bytes) {
         received += bytes.remaining();
-        if (received > MOST_BYTES) {
+        if (received > MAX_BYTES) {
             return new NextStep.Failed(Kind.PROTOCOL);
         }
         channel.writeInbound(Unpooled.copiedBuffer(bytes));
@@ -129,7 +129,7 @@ final class Http2Prober implements Prober {
                 .initialSettings(Http2Settings.defaultSettings()
                         .pushEnabled(false)
                         .maxConcurrentStreams(0)
-                        .maxHeaderListSize(MOST_HEADER_BYTES))
+                        .maxHeaderListSize(MAX_HEADER_BYTES))
                 .frameListener(new FrameListener())
                 .gracefulShutdownTimeoutMillis(0)
                 .build();

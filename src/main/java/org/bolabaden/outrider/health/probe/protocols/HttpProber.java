@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * skipped. A peer cannot make it use unbounded memory: it gives up after 64 KiB of headers, interim ones included.
  */
 public final class HttpProber implements Prober {
-    static final int MOST_HEADER_BYTES = 64 * 1024;
+    static final int MAX_HEADER_BYTES = 64 * 1024;
     /** The failure for a response that is not HTTP, or is unreasonably long. */
     static final NextStep MALFORMED = new NextStep.Failed(Kind.PROTOCOL);
     /** The failure for a response that ends in the middle. */
@@ -28,7 +28,7 @@ public final class HttpProber implements Prober {
     static final NextStep COMPRESSED = new NextStep.Failed(Kind.PROTOCOL, "compressed");
 
     private static final String VERSION = "HTTP/1.";
-    private static final int MOST_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
 
     private final Source source;
     private final HttpMatcher wanted;
@@ -75,7 +75,7 @@ public final class HttpProber implements Prober {
 
     private NextStep header(byte read) {
         headerBytes++;
-        if (headerBytes > MOST_HEADER_BYTES) {
+        if (headerBytes > MAX_HEADER_BYTES) {
             return MALFORMED;
         }
         if (read == '\n') {
@@ -177,7 +177,7 @@ public final class HttpProber implements Prober {
     }
 
     private NextStep redirected(String location) {
-        if (source.redirects == MOST_REDIRECTS) {
+        if (source.redirects == MAX_REDIRECTS) {
             return new NextStep.Failed(Kind.REDIRECT, "loop");
         }
         return switch (source.request.redirected(status, location)) {

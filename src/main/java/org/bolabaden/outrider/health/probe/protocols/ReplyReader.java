@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplyReader {
     private static final int LONGEST_LINE = 64 * 1024;
     // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
-    private static final int MOST_VALUES = 20_000;
+    private static final int MAX_VALUES = 20_000;
     private static final int DEEPEST = 4;
     private static final String TYPES = "+-:$*";
 
@@ -151,13 +151,13 @@ final class ReplyReader {
         taken += next - read;
         values++;
         read = next;
-        if (taken > most || values > MOST_VALUES) {
+        if (taken > most || values > MAX_VALUES) {
             throw tooLong();
         }
     }
 
     private void open(long count) throws RedisProtocolException {
-        if (count > MOST_VALUES || lists.size() >= DEEPEST) {
+        if (count > MAX_VALUES || lists.size() >= DEEPEST) {
             throw tooLong();
         }
         if (count <= 0) {

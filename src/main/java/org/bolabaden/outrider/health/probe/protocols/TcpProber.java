@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks any protocol that has a greeting: it optionally sends some bytes, and then expects certain bytes back. */
 public final class TcpProber implements Prober {
-    public static final int MOST_BYTES = 64 * 1024;
+    public static final int MAX_BYTES = 64 * 1024;
 
     private final Source source;
     private final Listener listener;
@@ -79,7 +79,7 @@ public final class TcpProber implements Prober {
                 if (pattern.complete(matched)) {
                     return NextStep.PASSED;
                 }
-                if (seen == MOST_BYTES) {
+                if (seen == MAX_BYTES) {
                     return new NextStep.Failed(Kind.UNEXPECTED);
                 }
             }
@@ -97,8 +97,8 @@ public final class TcpProber implements Prober {
      * doubled.
      */
     private static final class ForExpression implements Listener {
-        private static final int MOST = 16 * 1024;
-        private static final int MOST_TRIES = 64;
+        private static final int MAX = 16 * 1024;
+        private static final int MAX_TRIES = 64;
 
         private final Pattern pattern;
         private final ByteArrayOutputStream heard = new ByteArrayOutputStream();
@@ -111,11 +111,11 @@ public final class TcpProber implements Prober {
 
         @Override
         public NextStep heard(ByteBuffer bytes) {
-            byte[] piece = new byte[Math.min(bytes.remaining(), MOST - heard.size())];
+            byte[] piece = new byte[Math.min(bytes.remaining(), MAX - heard.size())];
             bytes.get(piece);
             heard.writeBytes(piece);
-            boolean full = heard.size() == MOST;
-            boolean due = full || tries < MOST_TRIES || heard.size() >= 2 * triedAt;
+            boolean full = heard.size() == MAX;
+            boolean due = full || tries < MAX_TRIES || heard.size() >= 2 * triedAt;
             if (due && found()) {
                 return NextStep.PASSED;
             }

@@ -37,7 +37,7 @@ final class EpollSocket implements CheckSocket {
 
     // struct sockaddr_in6: family, port, flow, address, scope. In sockaddr_in the address follows the port.
     private static final int ADDRESS_BYTES = 28;
-    private static final int MOST_BYTES = SystemCalls.MEMORY_BYTES - ARGUMENT;
+    private static final int MAX_BYTES = SystemCalls.MEMORY_BYTES - ARGUMENT;
 
     final int descriptor;
     final int serial;
@@ -142,7 +142,7 @@ final class EpollSocket implements CheckSocket {
         if (!into.hasRemaining()) {
             return 0;
         }
-        int result = calls.call(SYS_RECVFROM, descriptor, argument, Math.min(into.remaining(), MOST_BYTES), 0, 0);
+        int result = calls.call(SYS_RECVFROM, descriptor, argument, Math.min(into.remaining(), MAX_BYTES), 0, 0);
         int read = moved(result, EPOLLIN);
         into.put(into.position(), received, ARGUMENT, read).position(into.position() + read);
         return result == 0 && !datagrams ? -1 : read;
@@ -150,7 +150,7 @@ final class EpollSocket implements CheckSocket {
 
     @Override
     public int write(ByteBuffer from) throws IOException {
-        int length = Math.min(from.remaining(), MOST_BYTES);
+        int length = Math.min(from.remaining(), MAX_BYTES);
         memory().put(ARGUMENT, from, from.position(), length);
         int written = moved(calls.call(SYS_SENDTO, descriptor, argument, length, MSG_NOSIGNAL, 0), EPOLLOUT);
         from.position(from.position() + written);

@@ -37,7 +37,7 @@ final class EpollSockets implements CheckSockets {
 
     // struct epoll_event: the events, and as our data a descriptor and the serial number of its socket.
     private static final int EVENT_BYTES = 12;
-    private static final int MOST_EVENTS = (SystemCalls.MEMORY_BYTES - ARGUMENT) / EVENT_BYTES;
+    private static final int MAX_EVENTS = (SystemCalls.MEMORY_BYTES - ARGUMENT) / EVENT_BYTES;
 
     private final SystemCalls calls;
     private final int epoll;
@@ -94,11 +94,11 @@ final class EpollSockets implements CheckSockets {
     @Override
     public void select(long millis) throws IOException {
         int result = calls.await(
-                SYS_EPOLL_WAIT, epoll, calls.address() + ARGUMENT, MOST_EVENTS, ready.isEmpty() ? millis : 0);
+                SYS_EPOLL_WAIT, epoll, calls.address() + ARGUMENT, MAX_EVENTS, ready.isEmpty() ? millis : 0);
         if (result == Errno.EINTR) {
             // After an interruption, as by SIGSTOP and SIGCONT, events are fetched before the caller looks at its
             // deadlines.
-            result = calls.call(SYS_EPOLL_WAIT, epoll, calls.address() + ARGUMENT, MOST_EVENTS, 0, 0);
+            result = calls.call(SYS_EPOLL_WAIT, epoll, calls.address() + ARGUMENT, MAX_EVENTS, 0, 0);
         }
         ByteBuffer events = calls.memory();
         int end = ARGUMENT + Errno.checked(result) * EVENT_BYTES;

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.support.redis.Reply;
 /** Parses the answers of Sentinels and Redis servers. An answer of an unknown form gives an empty result. Pure. */
 public final class ReplyParser {
     // Bounds the Sentinels that a faulty or hostile Sentinel can invent; no fleet has this many.
-    private static final int MOST_SENTINELS = 64;
+    private static final int MAX_SENTINELS = 64;
     private static final int REPLICA_WORDS = 4;
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     private ReplyParser() {}
 
@@ -28,7 +28,7 @@ public final class ReplyParser {
                 return false;
             }
         }
-        return !text.isEmpty() && text.length() <= MOST_DIGITS;
+        return !text.isEmpty() && text.length() <= MAX_DIGITS;
     }
 
     /** Turns a flat list of names and values into a map. A last name without a value is dropped. */
@@ -78,7 +78,7 @@ public final class ReplyParser {
         Map<SentinelId, Endpoint> others = new HashMap<>();
         for (Map<String, String> fields : sentinels) {
             String id = fields.getOrDefault("runid", "");
-            if (others.size() < MOST_SENTINELS && SentinelId.isValid(id)) {
+            if (others.size() < MAX_SENTINELS && SentinelId.isValid(id)) {
                 place(fields).ifPresent(address -> others.put(new SentinelId(id), address));
             }
         }

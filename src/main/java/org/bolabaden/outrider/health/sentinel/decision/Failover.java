@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
  * The timeline of one change of a primary, from the first sign to the last session that was cut.
@@ -24,7 +24,7 @@ public record Failover(
     }
 
     /** The kinds of step in a failover. */
-    public enum Kind implements Worded {
+    public enum Kind implements LowerCaseEnum {
         /** One Sentinel considers the primary down. */
         SDOWN,
         /** A quorum of Sentinels considers the primary down. */

@@ -30,7 +30,7 @@ public record MasterTracker(
         FailoverDecision ruling,
         Instant majorityAt,
         boolean isolated,
-        CutOffWatch cutOff,
+        PartitionDetector cutOff,
         Set<BackendId> serving,
         FailoverHistory timeline)
         implements PrimaryDetector {
@@ -52,7 +52,7 @@ public record MasterTracker(
                 new FailoverDecision.Keep("no sentinel has responded yet"),
                 now,
                 false,
-                CutOffWatch.begin(now),
+                PartitionDetector.begin(now),
                 Set.of(),
                 timeline);
     }
@@ -83,7 +83,7 @@ public record MasterTracker(
                 ruling,
                 majorityAt,
                 false,
-                CutOffWatch.begin(reports.at()),
+                PartitionDetector.begin(reports.at()),
                 ready(),
                 timeline);
     }
@@ -145,7 +145,7 @@ public record MasterTracker(
 
     @Override
     public boolean needsCloseWatch() {
-        return CutOffWatch.isPossible(input(reports), followed.ownHosts());
+        return PartitionDetector.isPossible(input(reports), followed.ownHosts());
     }
 
     /** Returns the Sentinels that are connected. */
@@ -179,17 +179,17 @@ public record MasterTracker(
         return decided(input, compared, next, watched(signal, input, next), timeline.after(signal, followed, standing));
     }
 
-    private CutOffWatch watched(SentinelUpdate signal, FailoverInput input, FailoverDecision next) {
+    private PartitionDetector watched(SentinelUpdate signal, FailoverInput input, FailoverDecision next) {
         Instant now = input.now();
         // Reset the detection of network cuts for a new primary. Keep it off for a service with one backend, which has
         // no replica that could be promoted during a cut.
         if (next instanceof FailoverDecision.Offer || followed.listed().size() < 2) {
-            return CutOffWatch.begin(now);
+            return PartitionDetector.begin(now);
         }
         boolean resumed = input.roles().listening().equals(now);
-        CutOffWatch before = resumed ? cutOff.resumed(now) : cutOff;
-        CutOffWatch watch = (expectsChange(input) ? before.patient() : before).after(signal, input);
-        if (watch.cut().isEmpty() && !CutOffWatch.isPossible(input, followed.ownHosts())) {
+        PartitionDetector before = resumed ? cutOff.resumed(now) : cutOff;
+        PartitionDetector watch = (expectsChange(input) ? before.patient() : before).after(signal, input);
+        if (watch.cut().isEmpty() && !PartitionDetector.isPossible(input, followed.ownHosts())) {
             return watch.withoutAcks();
         }
         return watch.cut().isPresent() && proven(input, next) && !input.failing() ? watch.upheld() : watch;
@@ -199,7 +199,7 @@ public record MasterTracker(
             FailoverInput input,
             SentinelReports updated,
             FailoverDecision next,
-            CutOffWatch watch,
+            PartitionDetector watch,
             FailoverHistory steps) {
         Instant now = updated.at();
         boolean majority = input.quorate();

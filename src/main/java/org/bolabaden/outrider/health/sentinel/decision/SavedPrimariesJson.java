@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Worded;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /** The format of {@code primaries.json}. An invalid value gives an {@link IllegalArgumentException} when it is converted. */
 @RegisterForReflection(ignoreNested = false)
@@ -112,7 +112,7 @@ record SavedPrimariesJson(@JsonSetter(nulls = Nulls.FAIL) Map<String, OfService>
 
     record PastStep(String step, Instant at, String detail) {
         Failover.Step toStep() {
-            Failover.Kind kind = Worded.of(Failover.Kind.values(), step)
+            Failover.Kind kind = LowerCaseEnum.of(Failover.Kind.values(), step)
                     .orElseThrow(() -> new IllegalArgumentException("no step of a failover: '" + step + "'"));
             return new Failover.Step(kind, at, detail);
         }

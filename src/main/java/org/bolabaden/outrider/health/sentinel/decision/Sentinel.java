@@ -38,7 +38,7 @@ public record Sentinel(
     // for good.
     private static final Duration LONGEST_TILT = Duration.ofSeconds(35);
     // Bounds the votes kept of a faulty Sentinel; this many masters may fail over in one epoch.
-    private static final int MOST_VOTES = 64;
+    private static final int MAX_VOTES = 64;
 
     public Sentinel {
         others = Map.copyOf(others);
@@ -160,7 +160,7 @@ public record Sentinel(
     private Set<Vote> voting(Vote vote) {
         Set<Vote> same = votes.stream()
                 .filter(other -> other.epoch().equals(vote.epoch()))
-                .limit(MOST_VOTES - 1)
+                .limit(MAX_VOTES - 1)
                 .collect(Collectors.toSet());
         same.add(vote);
         return same;

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record StalledFailover(FailoverReadiness known) {
 
     static final String SUBJECT = "stalled";
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private record Obstacle(String name, String why, String next) {}
 
@@ -178,7 +178,7 @@ record StalledFailover(FailoverReadiness known) {
                 "no replica is eligible",
                 "the Sentinel at " + leader + " says that "
                         + said.watched().stream()
-                                .limit(MOST_NAMED)
+                                .limit(MAX_NAMED)
                                 .map(WatchedReplica::sentence)
                                 .collect(Collectors.joining(", and ")),
                 next));

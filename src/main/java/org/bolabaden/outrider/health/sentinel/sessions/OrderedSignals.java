@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 final class OrderedSignals {
     // Bounds the held events. A failover has some 20, and several masters can fail over at once.
-    private static final int MOST_HELD = 256;
+    private static final int MAX_HELD = 256;
 
     private final Endpoint address;
     private final Predicate<SentinelUpdate> out;
@@ -69,7 +69,7 @@ final class OrderedSignals {
         if (shown.isPresent() && held.isEmpty() && out.test(signal)) {
             return true;
         }
-        if (held.size() == MOST_HELD) {
+        if (held.size() == MAX_HELD) {
             held.removeFirst();
         }
         held.addLast(signal);

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.support.time.Backoff;
 final class ReconnectPause {
     private static final Duration FIRST = Duration.ofMillis(100);
     // The wait is a random 50 to 100 % of the full delay, so that the nodes do not all reconnect at once.
-    private static final double LEAST = 0.5;
+    private static final double MIN = 0.5;
 
     private ReconnectPause() {}
 
@@ -23,6 +23,6 @@ final class ReconnectPause {
             return Duration.ZERO;
         }
         Duration full = new Backoff(FIRST, longest).after(failures);
-        return Duration.ofNanos((long) (full.toNanos() * (LEAST + (1 - LEAST) * random)));
+        return Duration.ofNanos((long) (full.toNanos() * (MIN + (1 - MIN) * random)));
     }
 }

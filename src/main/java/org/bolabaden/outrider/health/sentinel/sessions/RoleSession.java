@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoleSession {
     private static final Duration CALM = Duration.ofSeconds(1);
-    // The interval of ROLE requests to the primary in use. It adds to the time that CutOffWatch needs to notice a
+    // The interval of ROLE requests to the primary in use. It adds to the time that PartitionDetector needs to notice a
     // network cut, during which the primary still takes writes.
     private static final Duration OFFERED = Duration.ofMillis(200);
     // The shortest pause by which those requests stay in step with the other timers.
@@ -61,7 +61,7 @@ final class RoleSession {
     private int replicas;
     private Deadline infoDue = Deadline.now();
     private boolean closed;
-    private @Nullable PrimaryQuestions questions;
+    private @Nullable PrimaryPoller questions;
 
     RoleSession(ConnectionTarget place, RedisConnector dialer, InstantSource clock, RoleSet listener) {
         this.place = place;
@@ -199,7 +199,7 @@ final class RoleSession {
             return;
         }
         if (questions == null) {
-            questions = new PrimaryQuestions(open, change -> {
+            questions = new PrimaryPoller(open, change -> {
                 if (offered) {
                     listener.learned(this, change);
                 }

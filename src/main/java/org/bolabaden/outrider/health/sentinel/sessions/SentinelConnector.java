@@ -90,7 +90,7 @@ public class SentinelConnector implements InboundConnector {
                         host, HostResolver.Lookup.ofTheMachine().of(host)),
                 clock);
         RedisConnector dialer =
-                new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new OpenServers(events));
+                new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServers(events));
         sessions = new Sessions(
                 dialer,
                 new SentinelSet(dialer, names, buffer, clock, events),

@@ -59,7 +59,7 @@ final class SentinelSession {
     private final SentinelSet listener;
     private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
 
-    private final ReplicaQuestion replicas = new ReplicaQuestion();
+    private final ReplicaQuery replicas = new ReplicaQuery();
     private Set<String> masters = Set.of();
     private Set<ServiceName> urgent = Set.of();
     private int failedAttempts;
@@ -98,7 +98,7 @@ final class SentinelSession {
     /**
      * Sets the masters that the Sentinel is asked about.
      *
-     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@code CutOffWatch} relies
+     * @param soon the services whose primary may change soon; each new one causes a question at once, on which {@code PartitionDetector} relies
      */
     void about(Set<String> wanted, Set<ServiceName> soon) {
         boolean more = !masters.containsAll(wanted);

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 /** Decides which Sentinels get a session: those in the registry, and those that they know. Pure. */
 record WantedSentinels(List<Witness> witnesses) {
     /** The most Sentinels that are discovered for one service, beside the configured ones. */
-    static final int MOST_DISCOVERED = 32;
+    static final int MAX_DISCOVERED = 32;
 
     /**
      * A Sentinel that has a session already.
@@ -62,7 +62,7 @@ record WantedSentinels(List<Witness> witnesses) {
         reports.forEach((other, count) -> {
             boolean confirmed = count > how.sentinels().size() / 2;
             boolean ours = how.sentinels().contains(other.getValue()) || configured.contains(other.getKey());
-            if (confirmed && !ours && found.size() < MOST_DISCOVERED) {
+            if (confirmed && !ours && found.size() < MAX_DISCOVERED) {
                 found.add(other.getValue());
             }
         });

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bolabaden.outrider.report.api.connections.AddressSite;
+import org.bolabaden.outrider.report.api.connections.ClientSubnet;
 
 /**
  * Limits wrong tokens per address: sixty at once, and one more every second. A client beyond that gets a delayed
  * refusal that says so. A sidecar with the wrong peer token polls every two seconds, and never reaches the limit.
  *
- * <p>Only the last {@value #MOST} addresses are remembered. IPv6 addresses are grouped by their first 64 bits, which
+ * <p>Only the last {@value #MAX} addresses are remembered. IPv6 addresses are grouped by their first 64 bits, which
  * identify a site. The caller supplies the time.
  */
 final class FailedTokenLimit {
     static final int AT_ONCE = 60;
-    static final int MOST = 1_024;
+    static final int MAX = 1_024;
     private static final Duration REFILL = Duration.ofSeconds(1);
     private static final Duration WHOLE = REFILL.multipliedBy(AT_ONCE);
 
@@ -25,7 +25,7 @@ final class FailedTokenLimit {
 
     /** Returns whether the address has exceeded its limit of wrong tokens. */
     synchronized boolean isExhausted(String address, Instant now) {
-        Instant full = fullAt.get(AddressSite.of(address));
+        Instant full = fullAt.get(ClientSubnet.of(address));
         return full != null && full.isAfter(now.plus(WHOLE).minus(REFILL));
     }
 
@@ -36,13 +36,13 @@ final class FailedTokenLimit {
      */
     synchronized boolean failed(String address, Instant now) {
         boolean before = isExhausted(address, now);
-        String site = AddressSite.of(address);
+        String site = ClientSubnet.of(address);
         Instant full = fullAt.getOrDefault(site, now);
         Instant latest = now.plus(WHOLE);
         Instant from = full.isBefore(now) ? now : full;
         Instant next = from.plus(REFILL);
         fullAt.put(site, next.isAfter(latest) ? latest : next);
-        if (fullAt.size() > MOST) {
+        if (fullAt.size() > MAX) {
             fullAt.remove(fullAt.keySet().iterator().next());
         }
         return !before && isExhausted(address, now);

@@ -11,17 +11,17 @@ import java.util.Optional;
  */
 public final class AcceptedConnections {
     /** The maximum number of connections in total. */
-    static final int MOST = 1_024;
+    static final int MAX = 1_024;
     /**
      * The maximum number of connections from one address. A reverse proxy needs several, and a status page with an
      * event stream two.
      */
-    static final int MOST_OF_ONE = 128;
+    static final int MAX_OF_ONE = 128;
 
     private static final AttributeKey<AcceptedConnections> COUNTED =
             AttributeKey.valueOf(AcceptedConnections.class, "COUNTED");
 
-    private final ConnectionSlots<Channel> slots = new ConnectionSlots<>(MOST, MOST_OF_ONE);
+    private final ConnectionSlots<Channel> slots = new ConnectionSlots<>(MAX, MAX_OF_ONE);
 
     /**
      * Counts a connection until it closes, and closes the one that it evicts. Returns false if the new connection

@@ -45,12 +45,12 @@ public class ConnectionLimit {
     static final Duration ANSWER = Duration.ofMinutes(3);
 
     /** The limit on the unsent bytes of all responses together: a quarter of the heap on the JVM. */
-    static final long MOST_UNSENT = 16L << 20;
+    static final long MAX_UNSENT = 16L << 20;
     /**
      * The unsent bytes of one response at which its writer has to wait: a scrape of about 10,000 backends. The total
-     * exceeds {@link #MOST_UNSENT} before all {@link AnswerQueue#AT_ONCE} writers wait.
+     * exceeds {@link #MAX_UNSENT} before all {@link AnswerQueue#AT_ONCE} writers wait.
      */
-    static final int MOST_UNSENT_OF_ONE = 8 << 20;
+    static final int MAX_UNSENT_OF_ONE = 8 << 20;
 
     private static final Duration LOOK = Duration.ofSeconds(1);
     // The pause while only peers ask. It is shorter than every time limit.
@@ -146,7 +146,7 @@ public class ConnectionLimit {
     /** Begins to track a new connection. */
     public void opened(HttpConnection connection) {
         visits.put(connection, new Visit());
-        HttpInternals.limitUnsent(connection, MOST_UNSENT_OF_ONE);
+        HttpInternals.limitUnsent(connection, MAX_UNSENT_OF_ONE);
         connection.closeHandler(closed -> {
             visits.remove(connection);
             lookSoon();
@@ -195,7 +195,7 @@ public class ConnectionLimit {
      */
     void makeRoom() {
         long all = visits.keySet().stream().mapToLong(ConnectionLimit::unsent).sum();
-        if (all <= MOST_UNSENT) {
+        if (all <= MAX_UNSENT) {
             return;
         }
         List<Unsent> longestFirst = visits.entrySet().stream()
@@ -207,7 +207,7 @@ public class ConnectionLimit {
                 .sorted(Comparator.comparingLong(Unsent::sinceNanos))
                 .toList();
         for (Unsent one : longestFirst) {
-            if (all > MOST_UNSENT) {
+            if (all > MAX_UNSENT) {
                 hangUp(one.connection());
                 all -= one.bytes();
             }

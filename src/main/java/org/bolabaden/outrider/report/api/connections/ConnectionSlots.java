@@ -37,7 +37,7 @@ final class ConnectionSlots<C> {
      * @return the connection to evict, which is the new one if all others are authenticated
      */
     synchronized Optional<C> enter(String address, C newcomer) {
-        Origin origin = new Origin(address, AddressSite.of(address));
+        Origin origin = new Origin(address, ClientSubnet.of(address));
         unproven.put(newcomer, origin);
         Optional<C> evicted = Optional.empty();
         if (all().filter(one -> one.address().equals(address)).count() > mostOfOne) {

@@ -12,12 +12,12 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.ConfiguredService;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.WrittenService;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.Stages;
-import org.bolabaden.outrider.support.observe.ShownRule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /**
  * The routes that container labels give to the nodes' Traefik instances, as JSON. This is public API: change it only on
@@ -170,7 +170,8 @@ public final class DiscoveredJson {
                                 stages.discovery().view().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
                                 status.home().stream()
-                                        .map(home -> new Home(home.router(), ShownRule.of(home.rule()), home.reason())))
+                                        .map(home ->
+                                                new Home(home.router(), RuleRedactor.of(home.rule()), home.reason())))
                         .distinct()
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
@@ -187,7 +188,7 @@ public final class DiscoveredJson {
                 status.unserved().stream()
                         .map(one -> new Refused(
                                 one.requests().host().text(),
-                                ShownRule.of(one.requests().rule()),
+                                RuleRedactor.of(one.requests().rule()),
                                 one.requests().scheme().word(),
                                 one.node().value(),
                                 one.reason()))
@@ -223,12 +224,12 @@ public final class DiscoveredJson {
                 .toList();
     }
 
-    private static Passed passed(PassedName one) {
+    private static Passed passed(PassthroughName one) {
         return new Passed(
                 one.name().host(),
                 one.name().port(),
                 one.kind().name().toLowerCase(Locale.ROOT),
-                ShownRule.of(one.rule()),
+                RuleRedactor.of(one.rule()),
                 names(one.nodes()),
                 one.servedBy().map(NodeName::value),
                 one.reason());
@@ -244,7 +245,7 @@ public final class DiscoveredJson {
     }
 
     private static List<Written> written(Stages stages) {
-        return WrittenService.of(
+        return ConfiguredService.of(
                         stages.registry().running().registry(),
                         stages.discovery().view().told())
                 .stream()
@@ -262,7 +263,7 @@ public final class DiscoveredJson {
                 .map(route -> new Route(
                         service.name().value(),
                         route.router(),
-                        ShownRule.of(route.rule()),
+                        RuleRedactor.of(route.rule()),
                         route.guard() != RouteGuard.NONE,
                         Optional.of(route.guard())
                                 .filter(guard -> guard != RouteGuard.NONE)

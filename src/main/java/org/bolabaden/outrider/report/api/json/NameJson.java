@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.NameLookups;
 import org.bolabaden.outrider.report.stages.JudgedState;
@@ -39,9 +39,9 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
 
     private static String nameOf(String asked, Stages stages) {
         try {
-            return AskedService.passed(asked, stages)
-                    .map(PassedService::service)
-                    .orElseGet(() -> AskedService.find(asked, stages).service())
+            return ServiceLookup.passed(asked, stages)
+                    .map(PassthroughService::service)
+                    .orElseGet(() -> ServiceLookup.find(asked, stages).service())
                     .name()
                     .value();
         } catch (NotFoundException noService) {
@@ -61,13 +61,13 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
     public static NameJson of(String asked, Stages stages) throws InterruptedException {
         String typed = hostOf(asked);
         JudgedState judged = stages.verdict().judge();
-        Optional<PassedService> passed = AskedService.passed(asked, stages);
+        Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
         if (passed.isPresent()) {
             return of(passed.get().copies().name().host(), Optional.of(Destination.of(passed.get())), judged, stages);
         }
         ServicePlan plan;
         try {
-            plan = AskedService.find(asked, stages);
+            plan = ServiceLookup.find(asked, stages);
         } catch (NotFoundException noService) {
             VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), typed, Optional.empty());
             if (!steps.isWanted()) {

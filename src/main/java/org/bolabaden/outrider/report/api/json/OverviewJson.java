@@ -28,10 +28,10 @@ import org.bolabaden.outrider.support.observe.Traffic;
             Traffic.class
         })
 public record OverviewJson(Condition condition, String headline, List<Cause> causes, int more) {
-    private static final int MOST = 50;
+    private static final int MAX = 50;
 
     public static OverviewJson of(Verdict verdict) {
-        List<Cause> shown = verdict.causes().stream().limit(MOST).toList();
+        List<Cause> shown = verdict.causes().stream().limit(MAX).toList();
         return new OverviewJson(
                 verdict.condition(), verdict.headline(), shown, verdict.causes().size() - shown.size());
     }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.services.PassedService;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -176,7 +176,7 @@ public final class PageJson {
                     .toList();
         }
 
-        private Row passedRow(PassedService passed) {
+        private Row passedRow(PassthroughService passed) {
             String name = passed.service().name().value();
             Uptime uptime = stages.history().ofService(name);
             return new Row(

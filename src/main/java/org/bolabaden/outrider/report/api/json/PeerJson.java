@@ -51,7 +51,7 @@ public final class PeerJson {
             boolean sentToken,
             Optional<String> heardBy) {}
 
-    private static final int MOST = 100;
+    private static final int MAX = 100;
 
     public static List<Peer> peers(Stages stages) {
         String registry = stages.services().files();
@@ -87,7 +87,7 @@ public final class PeerJson {
         return view.notUp().entrySet().stream()
                 .map(entry -> entry.getKey() + " " + entry.getValue().word())
                 .sorted()
-                .limit(MOST)
+                .limit(MAX)
                 .toList();
     }
 }

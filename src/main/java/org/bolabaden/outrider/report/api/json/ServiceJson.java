@@ -191,10 +191,10 @@ public final class ServiceJson {
     /** Returns the service with this name, or the one that serves this host and path. */
     public static Service service(String name, Stages stages) {
         CopyDetails.Source details = CopyDetails.of(stages);
-        return AskedService.passed(name, stages)
+        return ServiceLookup.passed(name, stages)
                 .map(passed -> PassedServiceJson.of(passed, details))
                 .orElseGet(() -> service(
-                        AskedService.find(name, stages),
+                        ServiceLookup.find(name, stages),
                         stages.health().snapshot(),
                         stages.proxies(),
                         stages,

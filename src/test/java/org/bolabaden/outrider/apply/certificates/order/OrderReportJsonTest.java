@@ -16,7 +16,7 @@ class OrderReportJsonTest {
     @Test
     void aReportIsReadAsItWasWritten() {
         OrderingFleet fleet = new OrderingFleet(1, Duration.ofDays(45), 1);
-        OrderBook book = fleet.nodes.getFirst().book;
+        OrderPlanner book = fleet.nodes.getFirst().book;
         fleet.run(Duration.ofMinutes(1));
         book.failed(
                 OrderingFleet.SHOP,

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
 import org.bolabaden.outrider.apply.certificates.order.acme.PebbleServer;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.dns.update.NamedServer;
-import org.bolabaden.outrider.apply.dns.update.ZoneTexts;
+import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -478,7 +478,7 @@ class OrderStageTest {
 
     @Test
     void theRecordsOfAnOrderThatWasCutShortAreRemovedAtTheNextStart() throws Exception {
-        ZoneTexts.Text text = new ZoneTexts.Text("_acme-challenge.shop.spf.example.org", "d".repeat(43));
+        TxtRecords.Text text = new TxtRecords.Text("_acme-challenge.shop.spf.example.org", "d".repeat(43));
         OrderingNode node = withDns("alder");
         NodeSettings settings = new ConfigurationDirectory(directory.resolve("alder"), Map.of()).settings();
         ChallengeClients.ofTheMachine(vertx)

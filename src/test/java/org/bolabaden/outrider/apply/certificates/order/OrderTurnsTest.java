@@ -343,7 +343,7 @@ class OrderTurnsTest {
     @Test
     void ordersThatAreUnderWayStayAnnouncedAndGetNoMoreCertificatesThanTheBudgetHas() {
         SimulatedOrderer node = new OrderingFleet(1, Duration.ofDays(90), 1).nodes.getFirst();
-        OrderBook book = node.book;
+        OrderPlanner book = node.book;
         Instant now = OrderingFleet.BEGIN;
         List<WantedSet> wanted = IntStream.range(0, 45)
                 .mapToObj(number -> new WantedSet(NameSet.of("app" + number + ".example.org"), false))

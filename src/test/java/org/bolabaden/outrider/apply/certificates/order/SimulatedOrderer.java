@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
-/** A node of the {@link OrderingFleet}: the real {@link OrderBook}, with a disk, a clock and what {@link OrderRounds} does in between. */
+/** A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRounds} does in between. */
 final class SimulatedOrderer {
     private static final Duration QUESTIONS = Duration.ofHours(6);
 
@@ -33,7 +33,7 @@ final class SimulatedOrderer {
     boolean diesAfterIssue;
     boolean cannotFetch;
     Optional<Instant> upSince = Optional.empty();
-    OrderBook book;
+    OrderPlanner book;
     /** What its self-test of a name sees. */
     Function<String, SelfTestResult> selfTest =
             host -> new SelfTestResult(host, List.of(InetAddress.getLoopbackAddress()), List.of());
@@ -56,7 +56,7 @@ final class SimulatedOrderer {
     }
 
     void start(Instant now) {
-        book = new OrderBook(OrderReportJson.read(disk).orElseThrow());
+        book = new OrderPlanner(OrderReportJson.read(disk).orElseThrow());
         upSince = Optional.of(now);
         correction = Duration.ZERO;
         nextQuestion = now;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
-import org.bolabaden.outrider.apply.haproxy.desired.WrittenChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.health.followed.ProxyReport;
@@ -43,13 +43,13 @@ class ProxyReportsTest {
                                 "server one 127.0.0.1:" + server.getLocalPort() + " check inter 300ms")
                         .frontend("in", "redis")
                         .start()) {
-            ProxyReport between = new ProxyReports(when(haproxy, ref, "L7TOUT"), WrittenChecks.NONE)
+            ProxyReport between = new ProxyReports(when(haproxy, ref, "L7TOUT"), HaproxyCheckTimings.NONE)
                     .of(ref, Optional.empty())
                     .orElseThrow();
 
             assertThat(between.answer()).isEqualTo(answer);
             assertThat(between.question()).isEqualTo(question);
-            assertThat(new ProxyReports(when(haproxy, ref, "* L7TOUT"), WrittenChecks.NONE)
+            assertThat(new ProxyReports(when(haproxy, ref, "* L7TOUT"), HaproxyCheckTimings.NONE)
                             .of(ref, Optional.of(between)))
                     .contains(between);
         }

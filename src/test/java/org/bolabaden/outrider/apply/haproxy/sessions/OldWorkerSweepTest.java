@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerLimits.MOST_WORKERS;
+import static org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerLimits.MAX_WORKERS;
 
 import java.nio.file.Files;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class OldWorkerSweepTest {
     void onlyTheOldestWorkersBeyondTheLimitLoseTheirSessions(HaproxyVersion version) throws Exception {
         start(version);
         List<TcpClient> clients = new ArrayList<>();
-        for (int worker = 0; worker < MOST_WORKERS + 2; worker++) {
+        for (int worker = 0; worker < MAX_WORKERS + 2; worker++) {
             clients.add(client("kept"));
             SwitchedHaproxy.reload(haproxy);
         }
@@ -56,7 +56,7 @@ class OldWorkerSweepTest {
 
         assertThat(clients.subList(2, clients.size())).allMatch(client -> client.answered("still"));
         assertThat(events).extracting(Event::name).containsOnly("old_sessions_cut");
-        await().ignoreExceptions().until(() -> master().processes().oldWorkers().size() == MOST_WORKERS);
+        await().ignoreExceptions().until(() -> master().processes().oldWorkers().size() == MAX_WORKERS);
     }
 
     @Test
@@ -64,7 +64,7 @@ class OldWorkerSweepTest {
         start(HaproxyVersion.V3_2);
         TcpClient client = client("kept");
 
-        for (int day = 0; day < MOST_WORKERS + 2; day++) {
+        for (int day = 0; day < MAX_WORKERS + 2; day++) {
             SwitchedHaproxy.reload(haproxy);
             sweepAfter(Duration.ofDays(1));
         }

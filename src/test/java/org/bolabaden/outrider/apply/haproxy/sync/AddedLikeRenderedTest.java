@@ -44,7 +44,7 @@ class AddedLikeRenderedTest {
 
         Backend backend = Objects.requireNonNull(registered.get(line.name()));
         assertThat(new NewServerOptions(before, true, registered, backend, line.host()).reach())
-                .isEqualTo(new ServerReach.LikeNeighbours(line.options()));
+                .isEqualTo(new ServerConnectionOptions.LikeNeighbours(line.options()));
         assertThat(line.options().toString()).contains("observe layer4", "on-marked-down shutdown-sessions");
     }
 

@@ -69,7 +69,7 @@ class NewServerOptionsTest {
 
         assertThat(new NewServerOptions(servers, false, registered, registered.get("b.example.org:443"), "10.0.0.2")
                         .reach())
-                .isInstanceOf(ServerReach.LikeNeighbours.class)
+                .isInstanceOf(ServerConnectionOptions.LikeNeighbours.class)
                 .hasToString("LikeNeighbours[options=ssl verify required ca-file @system-ca sni str(b.example.org)"
                         + " verifyhost b.example.org]");
     }
@@ -104,16 +104,16 @@ class NewServerOptionsTest {
     }
 
     private static String added(String configuration) {
-        ServerReach reach = reach(configuration);
-        assertThat(reach).isInstanceOf(ServerReach.LikeNeighbours.class);
+        ServerConnectionOptions reach = reach(configuration);
+        assertThat(reach).isInstanceOf(ServerConnectionOptions.LikeNeighbours.class);
         return reach.options().toString();
     }
 
     private static String doubt(String lines) {
-        return ((ServerReach.Unknown) reach("backend site\n " + lines + "\n")).why();
+        return ((ServerConnectionOptions.Unknown) reach("backend site\n " + lines + "\n")).why();
     }
 
-    private static ServerReach reach(String configuration) {
+    private static ServerConnectionOptions reach(String configuration) {
         Map<String, Backend> registered =
                 registered(Plans.service("site").ready("a", 80).ready("new", 80, "10.0.0.9"));
         return new NewServerOptions(

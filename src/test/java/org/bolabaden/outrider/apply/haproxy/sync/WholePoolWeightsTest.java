@@ -85,7 +85,7 @@ class WholePoolWeightsTest {
     void aWeightThatHaproxySetAfterOurTimeoutIsOurs() throws IOException {
         startWithASlowServer(HaproxyVersion.V2_6);
         OwnServerChanges changes = new OwnServerChanges(false);
-        ReturningChanges returning = new ReturningChanges(changes);
+        RestoredChanges returning = new RestoredChanges(changes);
         ServerRef first = new ServerRef("pool", "one");
 
         returning.unanswered(List.of(new Command.SetWeight(first, new Weight(36))));

@@ -101,7 +101,7 @@ class OutputStoreTest {
             record = store.keep(record, OUTPUT, FileContent.of("edit " + i));
         }
 
-        assertThat(record.history()).hasSize(OutputHistory.MOST);
+        assertThat(record.history()).hasSize(OutputHistory.MAX);
         assertThat(record.history().getFirst().ours()).isTrue();
         assertThat(record.history().getLast().file()).startsWith("0021-");
     }

@@ -18,9 +18,9 @@ class EscapedBytesTest {
 
     @Test
     void theLengthIsCountedInBytes() {
-        assertThat(EscapedBytes.parse("\\x00".repeat(EscapedBytes.MOST))).isPresent();
-        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MOST / 2))).isPresent();
-        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MOST / 2) + "x")).isEmpty();
+        assertThat(EscapedBytes.parse("\\x00".repeat(EscapedBytes.MAX))).isPresent();
+        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MAX / 2))).isPresent();
+        assertThat(EscapedBytes.parse("é".repeat(EscapedBytes.MAX / 2) + "x")).isEmpty();
         assertThat(EscapedBytes.parse("PING").map(EscapedBytes::bytes))
                 .contains("PING".getBytes(StandardCharsets.US_ASCII));
     }

@@ -27,7 +27,7 @@ class RegexTest {
                     .mapToObj(at -> PIECES[at])
                     .collect(Collectors.joining("", "(", "){5}"));
             try {
-                if (RegexSize.of(text) <= RegexSize.MOST) {
+                if (RegexSize.of(text) <= RegexSize.MAX) {
                     assertThat(RegexSize.of(text))
                             .as(text)
                             .isGreaterThanOrEqualTo(Pattern.compile(text).programSize());

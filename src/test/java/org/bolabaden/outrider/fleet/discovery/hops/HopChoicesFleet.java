@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
@@ -31,7 +31,7 @@ public final class HopChoicesFleet {
     public final Map<NodeName, NodeOffers> offers =
             new TreeMap<>(Map.of(node(1), telling(at("10.8.0.1"), true, entryPoint())));
     final Map<String, List<InetAddress>> resolved = new HashMap<>();
-    final Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
+    final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
     final Set<NodeEntryPoint> through = new HashSet<>();
     final Map<NodeEntryPoint, String> faults = new HashMap<>();
     String key = "key";
@@ -90,7 +90,7 @@ public final class HopChoicesFleet {
     }
 
     void proven(int node, boolean entryPoint, boolean asNode, boolean carries) {
-        proofs.put(https(node), new HopTestResult(new Endpoint("10.8.0." + node, 443), entryPoint, asNode, carries));
+        proofs.put(https(node), new HopProbeResult(new Endpoint("10.8.0." + node, 443), entryPoint, asNode, carries));
     }
 
     /** The link from node1 to node3 is missing, and the requests go by way of node2. */

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.links.EntryPointTests;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.links.ListenerTests;
+import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
@@ -51,12 +51,12 @@ class HopChoicesQuestionsTest {
                 Optional.empty());
     }
 
-    private Map<NodeEntryPoint, EntryPointTests.Request> questions() {
-        return new HopQuestions(fleet.choices()).ownerQuestions();
+    private Map<NodeEntryPoint, EntryPointProbes.Request> questions() {
+        return new HopProbeTargets(fleet.choices()).ownerQuestions();
     }
 
-    private ListenerTests.Request listenerQuestion() {
-        return new HopQuestions(fleet.choices()).listenerQuestion(BIND, fleet.proofs);
+    private ListenerProbes.Request listenerQuestion() {
+        return new HopProbeTargets(fleet.choices()).listenerQuestion(BIND, fleet.proofs);
     }
 
     @Test
@@ -90,11 +90,11 @@ class HopChoicesQuestionsTest {
     void anEdgeThatIsGivenByNameIsProvenAndWatchedOnceTheNameIsResolved() {
         fleet.offers.put(node(2), at("node2"));
         assertThat(questions()).isEmpty();
-        assertThat(new HopQuestions(fleet.choices()).linked()).isEmpty();
+        assertThat(new HopProbeTargets(fleet.choices()).linked()).isEmpty();
 
         fleet.resolved.put("node2", List.of(InetAddress.ofLiteral("10.8.0.2")));
         assertThat(questions().get(https(2)).address()).isEqualTo(new Endpoint("10.8.0.2", 443));
-        assertThat(new HopQuestions(fleet.choices()).linked()).containsOnlyKeys(node(2));
+        assertThat(new HopProbeTargets(fleet.choices()).linked()).containsOnlyKeys(node(2));
     }
 
     @Test
@@ -109,7 +109,7 @@ class HopChoicesQuestionsTest {
     @Test
     void aChangeOfTheOwnersSettingsAsksForANewProof() {
         fleet.has(2, entryPoint(NODES));
-        EntryPointTests.Request before = questions().get(https(2));
+        EntryPointProbes.Request before = questions().get(https(2));
 
         fleet.has(2, entryPoint(NODES), SHOP);
         assertThat(questions().get(https(2))).as("a new route").isEqualTo(before);
@@ -152,7 +152,7 @@ class HopChoicesQuestionsTest {
         OfferedRoute blog =
                 route("blog.example.org").with(EdgeScheme.HTTP, new OfferedVariant(9, 9, "", HopNeeds.NONE));
         fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP, blog);
-        fleet.proofs.put(http(2), new HopTestResult(new Endpoint("10.8.0.2", 80), true, true, true));
+        fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));
 
         assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(http(2), List.of("blog.example.org")));
     }
@@ -191,7 +191,7 @@ class HopChoicesQuestionsTest {
         fleet.reachesByProxy(2);
         fleet.offers.put(node(3), at("10.8.0.3"));
 
-        assertThat(new HopQuestions(fleet.choices()).linked())
+        assertThat(new HopProbeTargets(fleet.choices()).linked())
                 .isEqualTo(Map.of(
                         node(2), new LinkWatch.Other(new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
                         node(3), new LinkWatch.Other(new Endpoint("10.8.0.3", 443), Optional.empty(), false)));

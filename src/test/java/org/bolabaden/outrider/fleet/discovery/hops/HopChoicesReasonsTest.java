@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -83,7 +83,7 @@ class HopChoicesReasonsTest {
         Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints =
                 Map.of(EdgeScheme.HTTPS, entryPoint(NODES), EdgeScheme.HTTP, entryPoint(NODES));
         fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP);
-        fleet.proofs.put(http(2), new HopTestResult(new Endpoint("10.8.0.2", 80), true, false, false));
+        fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
 
         NodeHop plain = fleet.choices().to(http(2));
 

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
@@ -48,7 +48,7 @@ class HopChoicesTest {
 
     private final Map<NodeName, NodeOffers> offers =
             new TreeMap<>(Map.of(Offers.HERE, telling(at("10.8.0.1"), true, entryPoint())));
-    private final Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
+    private final Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
     private final Set<NodeEntryPoint> through = new HashSet<>();
 
     private static NodeEntryPoint https(int node) {
@@ -60,7 +60,7 @@ class HopChoicesTest {
     }
 
     private void proven(int node, boolean entryPoint, boolean asNode, boolean carries) {
-        proofs.put(https(node), new HopTestResult(new Endpoint("10.8.0." + node, 443), entryPoint, asNode, carries));
+        proofs.put(https(node), new HopProbeResult(new Endpoint("10.8.0." + node, 443), entryPoint, asNode, carries));
         if (carries) {
             through.add(https(node));
         }
@@ -121,7 +121,7 @@ class HopChoicesTest {
     void aProofHoldsNeitherForAnotherAddressNorAfterTheOwnerHasDroppedItsLine() throws Exception {
         has(2, route(SHOP));
         proven(2, true, true, true);
-        proofs.put(https(2), new HopTestResult(new Endpoint("10.8.0.9", 443), true, true, true));
+        proofs.put(https(2), new HopProbeResult(new Endpoint("10.8.0.9", 443), true, true, true));
         assertThat(variant().hopKind()).isEqualTo(RouteVariant.HopKind.HEADERS);
 
         proven(2, true, true, true);

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
@@ -37,7 +37,7 @@ class HopStateTest {
         KnownHops known = new KnownHops(
                 "0f".repeat(16),
                 Map.of("node2", List.of(InetAddress.ofLiteral("10.8.0.2"), InetAddress.ofLiteral("fd00::2"))),
-                Map.of(entryPoint, new HopTestResult(new Endpoint("10.8.0.2", 443), true, false, true)),
+                Map.of(entryPoint, new HopProbeResult(new Endpoint("10.8.0.2", 443), true, false, true)),
                 "127.0.0.1:9444",
                 Set.of(entryPoint),
                 Map.of());
@@ -68,7 +68,7 @@ class HopStateTest {
         String text = new NodeAuthorities().text(settings);
 
         assertThat(text).isEqualTo(CERTIFICATE);
-        HopTestResult carrying = new HopTestResult(new Endpoint("10.8.0.2", 443), true, false, true);
+        HopProbeResult carrying = new HopProbeResult(new Endpoint("10.8.0.2", 443), true, false, true);
         KnownHops proven = new KnownHops(
                 "key",
                 Map.of(),

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
@@ -44,14 +44,14 @@ class NodeMovesRestTest {
     private void step(Map<NodeName, String> peers, Set<NodeName> proven) throws Exception {
         StringBuilder services = new StringBuilder("version: 1\nnodes:\n  node1: {address: 10.8.0.1}\n");
         Map<NodeName, NodeOffers> said = new TreeMap<>();
-        Map<NodeEntryPoint, HopTestResult> proofs = new HashMap<>();
+        Map<NodeEntryPoint, HopProbeResult> proofs = new HashMap<>();
         peers.forEach((node, address) -> {
             services.append("  " + node + ": {address: " + address + "}\n");
             said.put(node, Offers.at(address, Offers.route("shop.example.org")));
             if (proven.contains(node)) {
                 proofs.put(
                         new NodeEntryPoint(node, EdgeScheme.HTTPS),
-                        new HopTestResult(new Endpoint(address, 443), true, true, true));
+                        new HopProbeResult(new Endpoint(address, 443), true, true, true));
             }
         });
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.HopTestResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
@@ -46,7 +46,7 @@ class NodeMovesTest {
 
     private static KnownHops proven(NodeName node, String address) {
         NodeEntryPoint entryPoint = new NodeEntryPoint(node, EdgeScheme.HTTPS);
-        HopTestResult proof = new HopTestResult(new Endpoint(address, 443), true, true, true);
+        HopProbeResult proof = new HopProbeResult(new Endpoint(address, 443), true, true, true);
         return new KnownHops("key", Map.of(), Map.of(entryPoint, proof), "", Set.of(entryPoint), Map.of());
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class EdgeWatcherTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration OFTEN = Duration.ofMillis(20);
-    private static final EdgeGreeting PATIENT = new EdgeGreeting(Optional.empty(), SECOND, SECOND.multipliedBy(30));
+    private static final TlsHelloProbe PATIENT = new TlsHelloProbe(Optional.empty(), SECOND, SECOND.multipliedBy(30));
 
     private final RunningEdgeWatcher running = new RunningEdgeWatcher();
     private final PlainPort edge = new PlainPort();
@@ -70,7 +70,7 @@ class EdgeWatcherTest {
     @Test
     void aTraefikThatHangsFailsTheGreetingAfterTheShortestTimeoutAndKeepsItsLink() throws IOException {
         edge.hang();
-        edges.greet((_, _) -> OFTEN, Map.of(edge.address, new EdgeGreeting(Optional.empty(), OFTEN, OFTEN)));
+        edges.greet((_, _) -> OFTEN, Map.of(edge.address, new TlsHelloProbe(Optional.empty(), OFTEN, OFTEN)));
         edges.greet((_, _) -> SECOND, Map.of(edge.address, PATIENT));
         edges.connectTo((_, _) -> OFTEN, Set.of(edge.address));
 
@@ -102,9 +102,9 @@ class EdgeWatcherTest {
     @Test
     void aHopIsNotTestedWhileItsEdgeIsDownAndAtOnceWhenItIsBack() throws IOException {
         NodeEntryPoint entryPoint = new NodeEntryPoint(new NodeName("far"), EdgeScheme.HTTPS);
-        Map<NodeEntryPoint, EntryPointTests.Request> wanted =
-                Map.of(entryPoint, new EntryPointTests.Request(edge.address, Optional.of("settings"), false, true));
-        EntryPointTests hops = new EntryPointTests(Map.of(), edges);
+        Map<NodeEntryPoint, EntryPointProbes.Request> wanted =
+                Map.of(entryPoint, new EntryPointProbes.Request(edge.address, Optional.of("settings"), false, true));
+        EntryPointProbes hops = new EntryPointProbes(Map.of(), edges);
         EdgeFollower link = (_, _) -> OFTEN;
         edges.connectTo(link, Set.of(edge.address));
         await().until(() -> edges.state(edge.address).isDown());
@@ -122,11 +122,11 @@ class EdgeWatcherTest {
 
     @Test
     void aPassedPortWithATwinFallsSilentAndReturnsByTheWatchersGreetings() throws IOException {
-        PassedPortTests.Port port = new PassedPortTests.Port(edge.address, 443);
-        Map<PassedPortTests.Port, PassedPortTests.Request> wanted =
-                Map.of(port, new PassedPortTests.Request("settings", true, true));
+        PassthroughPortProbes.Port port = new PassthroughPortProbes.Port(edge.address, 443);
+        Map<PassthroughPortProbes.Port, PassthroughPortProbes.Request> wanted =
+                Map.of(port, new PassthroughPortProbes.Request("settings", true, true));
         Semaphore woken = new Semaphore(0);
-        PassedPortTests ports = new PassedPortTests(Set.of(port), edges, woken::release);
+        PassthroughPortProbes ports = new PassthroughPortProbes(Set.of(port), edges, woken::release);
         edges.greet((_, _) -> OFTEN, Map.of(edge.address, PATIENT));
         edge.open();
         assertThat(ports.run(wanted).silent()).isEmpty();

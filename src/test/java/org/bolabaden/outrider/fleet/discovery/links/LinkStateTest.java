@@ -17,7 +17,7 @@ class LinkStateTest {
     private static final NodeName OTHER = new NodeName("other");
     private static final LinkState WHOLE = LinkState.of(FAR, Links.WHOLE);
 
-    private static final LinkPace PACE = new LinkPace(2);
+    private static final LinkProbeInterval PACE = new LinkProbeInterval(2);
 
     private static LinkState after(LinkState first, int times, boolean connected, NodeName... relays) {
         LinkState state = first;
@@ -29,7 +29,7 @@ class LinkStateTest {
 
     /** Repeats the outcome at the pace that the link asks for, and returns when the condition first holds. */
     private static long millisUntil(Predicate<LinkState> holds, LinkState first, ConnectOutcome outcome, int links) {
-        LinkPace pace = new LinkPace(links);
+        LinkProbeInterval pace = new LinkProbeInterval(links);
         long took = outcome == ConnectOutcome.TIMED_OUT ? ConnectOutcome.TIMEOUT.toMillis() : 0;
         LinkState state = first;
         long began = 0;
@@ -53,7 +53,8 @@ class LinkStateTest {
     @ParameterizedTest
     @CsvSource({"REFUSED, 2", "TIMED_OUT, 2", "REFUSED, 20", "TIMED_OUT, 20", "REFUSED, 50", "TIMED_OUT, 50"})
     void aThirdNodeThatTriesAsLateAsPossibleStillNoticesADeadEdgeBeforeADetourBegins(ConnectOutcome how, int links) {
-        long noticed = new LinkPace(links).usual().toMillis() + millisUntil(LinkState::isUnreached, WHOLE, how, links);
+        long noticed = new LinkProbeInterval(links).usual().toMillis()
+                + millisUntil(LinkState::isUnreached, WHOLE, how, links);
 
         assertThat(millisUntil(state -> state.detour().isPresent(), WHOLE, how, links))
                 .isGreaterThan(noticed + 800);

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds.Level;
 import org.junit.jupiter.api.Test;
 
@@ -42,9 +42,9 @@ class HopNeedsTest {
 
     @Test
     void theFirstNodeAppliesAListUnlessTheOwnerMustSeeTheAddressItself() {
-        assertThat(HopNeeds.NONE.allowing(RANGES).terms()).isEqualTo(new AddressTerms(RANGES, false, false));
-        assertThat(LOGIN.allowing(RANGES).terms()).isEqualTo(new AddressTerms(RANGES, false, true));
-        assertThat(LIST.allowing(RANGES).terms()).isEqualTo(new AddressTerms(List.of(), true, false));
+        assertThat(HopNeeds.NONE.allowing(RANGES).terms()).isEqualTo(new ClientAddressNeeds(RANGES, false, false));
+        assertThat(LOGIN.allowing(RANGES).terms()).isEqualTo(new ClientAddressNeeds(RANGES, false, true));
+        assertThat(LIST.allowing(RANGES).terms()).isEqualTo(new ClientAddressNeeds(List.of(), true, false));
     }
 
     @Test

@@ -7,7 +7,7 @@ import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +92,7 @@ class EntryPointRoutersTest {
                 .router("inside", "PathPrefix(`/`)", "service: app, tls: {}, entryPoints: [other]");
 
         assertThat(traefik.judged().wide())
-                .extracting(WideRouter::router, WideRouter::priority, WideRouter::scheme)
+                .extracting(WildcardRouter::router, WildcardRouter::priority, WildcardRouter::scheme)
                 .containsExactly(tuple("rest@docker", 1, EdgeScheme.HTTPS), tuple("plain@docker", 2, EdgeScheme.HTTP));
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +37,7 @@ class NameRoutingTest {
         return hearing(traefik(), tcpClaim(Standing.SERVING));
     }
 
-    private static List<PassedRouters.Misdirected> misdirected(NodeTraefik local, NameClaim claim) {
+    private static List<PassthroughRouters.Misdirected> misdirected(NodeTraefik local, NameClaim claim) {
         return hearing(local, claim).outcome().routers().misdirected();
     }
 
@@ -115,8 +115,8 @@ class NameRoutingTest {
 
     @Test
     void aRequestForAPassedHostOverAReusedConnectionGets421() {
-        PassedRouters.Misdirected router =
-                new PassedRouters.Misdirected("store.example.org:443", HOST, "", 2, "websecure");
+        PassthroughRouters.Misdirected router =
+                new PassthroughRouters.Misdirected("store.example.org:443", HOST, "", 2, "websecure");
 
         assertThat(misdirected(traefik(), tcpClaim(Standing.SERVING))).containsExactly(router);
         assertThat(misdirected(traefik(), certificateClaim(Standing.SERVING))).containsExactly(router);
@@ -127,8 +127,8 @@ class NameRoutingTest {
         String keys = "%s, priority: 40, rule: 'Host(`%s`) && %s'".formatted(NodeTraefik.CERTIFICATE, HOST, condition);
         OwnNames names = traefik().release(release).https("store", keys).names();
         ObjectNode report = JsonNodeFactory.instance.objectNode();
-        PassedJson.write(PassedOffers.NONE.with(List.copyOf(names.claims()), List.of()), report);
-        return PassedJson.read(report).claims().getFirst();
+        PassthroughJson.write(PassthroughOffers.NONE.with(List.copyOf(names.claims()), List.of()), report);
+        return PassthroughJson.read(report).claims().getFirst();
     }
 
     private static NodeTraefik withCatchAlls() {
@@ -151,7 +151,7 @@ class NameRoutingTest {
             String release, String rule, String condition, int priority) {
         assertThat(misdirected(withCatchAlls(), reported(release, rule)))
                 .containsExactly(
-                        new PassedRouters.Misdirected(STORE.toString(), HOST, condition, priority, "websecure"));
+                        new PassthroughRouters.Misdirected(STORE.toString(), HOST, condition, priority, "websecure"));
     }
 
     @Test
@@ -160,7 +160,8 @@ class NameRoutingTest {
 
         assertThat(List.of(withQuic, withCatchAlls().https("sites", WILDCARD)))
                 .allSatisfy(local -> assertThat(misdirected(local, reported("3.7.13", "Path(`/api`)")))
-                        .containsExactly(new PassedRouters.Misdirected(STORE.toString(), HOST, "", 901, "websecure")));
+                        .containsExactly(
+                                new PassthroughRouters.Misdirected(STORE.toString(), HOST, "", 901, "websecure")));
     }
 
     @Test
@@ -231,7 +232,7 @@ class NameRoutingTest {
     @Test
     void anOwnerShowsTheNameThatItShares() {
         assertThat(new VisitedNode(traefik().tcp("store", "")).shown())
-                .isEqualTo(new PassedName(
+                .isEqualTo(new PassthroughName(
                         STORE, Kind.TCP, "HostSNI(`store.example.org`)", List.of(SELF), Optional.of(SELF), ""));
     }
 

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +69,7 @@ class PassPlanDutiesTest {
         VisitedNode node = new VisitedNode(traefik()).hears(FIRST, tcpClaim(Standing.SERVING));
 
         assertThat(node.plan().questions().values())
-                .extracting(PassedPortTests.Request::watched)
+                .extracting(PassthroughPortProbes.Request::watched)
                 .containsExactly(false);
     }
 
@@ -81,7 +81,7 @@ class PassPlanDutiesTest {
                 .hears(SECOND, tcpClaim(new SniName(twin, SniName.VISITORS), Standing.SERVING, 10));
 
         assertThat(node.plan().questions().values())
-                .extracting(PassedPortTests.Request::watched)
+                .extracting(PassthroughPortProbes.Request::watched)
                 .containsExactly(true, true);
     }
 
@@ -96,7 +96,7 @@ class PassPlanDutiesTest {
     @Test
     void aFormerOwnerClosesTheConnectionsThatAnotherNodeMayStillPassToIt() {
         assertThat(new VisitedNode(traefik()).hasGranted(THIRD, 0).router())
-                .isEqualTo(new PassedRouters.Tcp(
+                .isEqualTo(new PassthroughRouters.Tcp(
                         "store.example.org:443", "HostSNI(`store.example.org`)", 1, "websecure", Optional.empty()));
     }
 
@@ -123,10 +123,11 @@ class PassPlanDutiesTest {
 
     @Test
     void aNodeHasPeersAsSoonAsTheFleetListsThemHeardOrNot() {
-        PassFleet alone = new PassFleet(SELF, Set.of(), Map.of(), Map.of(), List.of(), Outages.NONE);
+        PassthroughPeers alone = new PassthroughPeers(SELF, Set.of(), Map.of(), Map.of(), List.of(), Outages.NONE);
 
         assertThat(new VisitedNode(traefik()).plan().hasPeers()).isTrue();
-        assertThat(new PassPlan(traefik().names(), List.of(), alone).hasPeers()).isFalse();
+        assertThat(new PassthroughPlan(traefik().names(), List.of(), alone).hasPeers())
+                .isFalse();
     }
 
     private static String routerFile(NodeTraefik local) {

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Turn;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.ownership.Place;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,20 +39,22 @@ class RelayRoutingTest {
             Copies.ONE_AT_A_TIME);
     private static final Relays RELAYS = relays(turnAt(FIRST), true);
 
-    private static Holdings held(Place place, Copies copies, NodeName inTurn) {
+    private static Holdings held(PortOrName place, Copies copies, NodeName inTurn) {
         return new Holdings(Map.of(
-                place, new Holdings.Holding(copies, "", Map.of(), Optional.of(Turn.of(inTurn)), List.of(FIRST, SELF))));
+                place,
+                new Holdings.Holding(copies, "", Map.of(), Optional.of(ActiveCopy.of(inTurn)), List.of(FIRST, SELF))));
     }
 
     private static Holdings turnAt(NodeName node) {
-        return held(Place.passed(HOST, STORE.port()), Copies.ONE_AT_A_TIME, node);
+        return held(PortOrName.passed(HOST, STORE.port()), Copies.ONE_AT_A_TIME, node);
     }
 
     private static Relays relays(Holdings holdings, boolean reached) {
-        Map<NodeName, PassFleet.Peer> nodes = Stream.of(SELF, FIRST)
+        Map<NodeName, PassthroughPeers.Peer> nodes = Stream.of(SELF, FIRST)
                 .collect(Collectors.toMap(
                         node -> node,
-                        node -> new PassFleet.Peer(Optional.of(edgeOf(node)), PassedOffers.NONE, Set.of(), "", true)));
+                        node -> new PassthroughPeers.Peer(
+                                Optional.of(edgeOf(node)), PassthroughOffers.NONE, Set.of(), "", true)));
         return Relays.of(holdings, SELF, nodes, 9181, reached);
     }
 
@@ -103,17 +105,17 @@ class RelayRoutingTest {
 
     @Test
     void noSessionsEndForATurnThatThisNodeDoesNotFollow() {
-        assertThat(node(traefik(), FIRST).plan().turn(STORE)).contains(Turn.of(FIRST));
+        assertThat(node(traefik(), FIRST).plan().turn(STORE)).contains(ActiveCopy.of(FIRST));
         assertThat(node(traefik(), VisitedNode.SECOND).plan().turn(STORE)).isEmpty();
     }
 
     @Test
     void poolsSingleCopiesAndMalformedPlacesGetNoRelay() {
         assertThat(List.of(
-                        held(Place.passed(HOST, 443), Copies.POOL, FIRST),
-                        held(Place.passed(HOST, 443), Copies.SINGLE, FIRST),
-                        held(Place.passed(HOST, 70_000), Copies.ONE_AT_A_TIME, FIRST),
-                        held(Place.passed("two words.example.org", 443), Copies.ONE_AT_A_TIME, FIRST)))
+                        held(PortOrName.passed(HOST, 443), Copies.POOL, FIRST),
+                        held(PortOrName.passed(HOST, 443), Copies.SINGLE, FIRST),
+                        held(PortOrName.passed(HOST, 70_000), Copies.ONE_AT_A_TIME, FIRST),
+                        held(PortOrName.passed("two words.example.org", 443), Copies.ONE_AT_A_TIME, FIRST)))
                 .allSatisfy(holdings -> assertThat(relays(holdings, true).all()).isEmpty());
     }
 }

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.PassedPortTests;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
 import org.bolabaden.outrider.fleet.holder.Holdings;
-import org.bolabaden.outrider.fleet.traefik.PassedRouters;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -40,8 +40,8 @@ final class VisitedNode {
     private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
     private final Map<NodeName, Set<String>> refused = new HashMap<>();
     private final Set<NodeName> notGranting = new HashSet<>();
-    private final Set<PassedPortTests.Port> unproven = new HashSet<>();
-    private final Set<PassedPortTests.Port> silent = new HashSet<>();
+    private final Set<PassthroughPortProbes.Port> unproven = new HashSet<>();
+    private final Set<PassthroughPortProbes.Port> silent = new HashSet<>();
     private Leases earlier = Leases.NONE;
     private Relays relays = Relays.NONE;
     private Set<Endpoint> listening = Set.of();
@@ -89,8 +89,8 @@ final class VisitedNode {
         return new Endpoint("10.8.0." + (MEMBERS.indexOf(node) + 1), 8443);
     }
 
-    static PassedPortTests.Port wayTo(NodeName node) {
-        return new PassedPortTests.Port(edgeOf(node), SniName.VISITORS);
+    static PassthroughPortProbes.Port wayTo(NodeName node) {
+        return new PassthroughPortProbes.Port(edgeOf(node), SniName.VISITORS);
     }
 
     VisitedNode hears(NodeName node, NameClaim... theirs) {
@@ -139,39 +139,40 @@ final class VisitedNode {
     }
 
     /** Returns the plan before any owner has answered. */
-    PassPlan plan() {
+    PassthroughPlan plan() {
         return plan(Leases.NONE);
     }
 
-    PassPlan.Outcome outcome() {
+    PassthroughPlan.Outcome outcome() {
         Leases asked = earlier.next(plan().input(0), Instant.EPOCH);
-        PassPlan plan = plan(asked);
-        Set<PassedPortTests.Port> proven = new HashSet<>(plan.allQuestions().keySet());
+        PassthroughPlan plan = plan(asked);
+        Set<PassthroughPortProbes.Port> proven =
+                new HashSet<>(plan.allQuestions().keySet());
         proven.removeAll(unproven);
-        return plan.outcome(asked, new PassedPortTests.Results(proven, silent), listening);
+        return plan.outcome(asked, new PassthroughPortProbes.Results(proven, silent), listening);
     }
 
     /** Returns the only TCP router that Outrider writes for a name. */
-    PassedRouters.Tcp router() {
-        List<PassedRouters.Tcp> routers = outcome().routers().tcp();
+    PassthroughRouters.Tcp router() {
+        List<PassthroughRouters.Tcp> routers = outcome().routers().tcp();
         assertThat(routers).hasSize(1);
         return routers.getFirst();
     }
 
     /** Returns the only name that the operator sees. */
-    PassedName shown() {
-        List<PassedName> names = outcome().names();
+    PassthroughName shown() {
+        List<PassthroughName> names = outcome().names();
         assertThat(names).hasSize(1);
         return names.getFirst();
     }
 
-    private PassPlan plan(Leases asked) {
-        Map<NodeName, PassFleet.Peer> peers = new TreeMap<>();
+    private PassthroughPlan plan(Leases asked) {
+        Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
         claims.forEach((node, theirs) -> peers.put(node, peer(node, theirs, asked)));
-        return new PassPlan(
+        return new PassthroughPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassFleet(
+                new PassthroughPeers(
                                 SELF,
                                 Set.copyOf(MEMBERS),
                                 peers,
@@ -181,14 +182,14 @@ final class VisitedNode {
                         .with(relays));
     }
 
-    private PassFleet.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {
+    private PassthroughPeers.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {
         Set<SniName> names = theirs.stream().map(NameClaim::name).collect(Collectors.toSet());
         Leases leases = notGranting.contains(node)
                 ? Leases.NONE
                 : Leases.NONE.next(new Leases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
-        return new PassFleet.Peer(
+        return new PassthroughPeers.Peer(
                 Optional.of(edgeOf(node)),
-                new PassedOffers(theirs, leases),
+                new PassthroughOffers(theirs, leases),
                 httpsHosts.getOrDefault(node, Set.of()),
                 "",
                 true);

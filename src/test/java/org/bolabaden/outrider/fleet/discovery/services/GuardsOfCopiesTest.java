@@ -61,7 +61,7 @@ class GuardsOfCopiesTest {
         List<SharedRoute> routes = shared(sent(behind("bouncer, basic")), sent(behind("zip, basic, bouncer")));
 
         assertThat(routes).singleElement().extracting(SharedRoute::nodes).isEqualTo(List.of(Offers.HERE, Offers.OTHER));
-        assertThat(UnlikeGuards.among(routes)).isEmpty();
+        assertThat(AccessControlMismatch.among(routes)).isEmpty();
     }
 
     @Test
@@ -69,11 +69,11 @@ class GuardsOfCopiesTest {
         List<SharedRoute> routes = shared(sent(behind("sso")), sent(behind("bouncer")));
 
         assertThat(routes.getFirst().owners()).hasSize(2);
-        assertThat(UnlikeGuards.events(List.of(), routes))
+        assertThat(AccessControlMismatch.events(List.of(), routes))
                 .singleElement()
                 .asString()
                 .contains("sso (forwardauth)", "bouncer (forwardauth)");
-        assertThat(UnlikeGuards.events(routes, routes)).isEmpty();
+        assertThat(AccessControlMismatch.events(routes, routes)).isEmpty();
     }
 
     @ParameterizedTest

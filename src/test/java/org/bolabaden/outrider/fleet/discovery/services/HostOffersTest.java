@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
@@ -36,11 +36,11 @@ class HostOffersTest {
 
     private final Map<NodeName, NodeOffers> offers = new TreeMap<>();
 
-    private static WideRouter wide(String rule, int priority, EdgeScheme scheme) {
-        return new WideRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, scheme);
+    private static WildcardRouter wide(String rule, int priority, EdgeScheme scheme) {
+        return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, scheme);
     }
 
-    private static WideRouter catchAll(int priority) {
+    private static WildcardRouter catchAll(int priority) {
         return wide(ALL_HOSTS, priority, EdgeScheme.HTTPS);
     }
 
@@ -49,7 +49,7 @@ class HostOffersTest {
         return new HomeRouter(new ClaimedHost(HOST), priority, SITE.rule(), Set.of(EdgeScheme.HTTPS));
     }
 
-    private void has(int node, WideRouter wide, HomeRouter... home) {
+    private void has(int node, WildcardRouter wide, HomeRouter... home) {
         NodeOffers plain = at("10.8.0." + node);
         EdgeFacts facts = new EdgeFacts(true, true, true, List.of(wide), List.of(), Map.of(), Links.WHOLE);
         offers.put(

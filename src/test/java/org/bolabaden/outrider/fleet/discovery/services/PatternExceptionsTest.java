@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -148,7 +148,7 @@ class PatternExceptionsTest {
     }
 
     private static Report namingTheShopBeside(String matcher, int priority) {
-        WideRouter wide = catchAll(WHOLE + " || " + matcher, priority);
+        WildcardRouter wide = catchAll(WHOLE + " || " + matcher, priority);
         return node3().catching(wide).keeping(wide.at(new ClaimedHost(SHOP)).orElseThrow());
     }
 

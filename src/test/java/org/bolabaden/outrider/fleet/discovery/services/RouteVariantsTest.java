@@ -97,7 +97,7 @@ class RouteVariantsTest {
     @Test
     void aGuardedRouteIsRefusedOnlyWhileItExists() {
         fleet.has(2, entryPoint(), GUARDED);
-        assertThat(variants().unserved().map(Unserved::node)).hasValue(node(2));
+        assertThat(variants().unserved().map(UnservedRoute::node)).hasValue(node(2));
 
         fleet.has(2, entryPoint(), GUARDED.gone(NOW));
         assertThat(variants().unserved()).isEmpty();

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,7 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void noRouterRisesToThePriorityOfARouterWithAnUnknownRule() {
-        WideRouter unreadable = new WideRouter("odd@file", Optional.empty(), 11, EdgeScheme.HTTPS);
+        WildcardRouter unreadable = new WildcardRouter("odd@file", Optional.empty(), 11, EdgeScheme.HTTPS);
 
         assertThat(ranking(node1(PAGES).catching(unreadable), node2(PAGES)).above())
                 .isEmpty();

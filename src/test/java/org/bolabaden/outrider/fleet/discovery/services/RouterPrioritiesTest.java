@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.config.registry.routes.AddressTerms;
+import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -61,7 +61,7 @@ class RouterPrioritiesTest {
         assertThat(here(here).guard(shop))
                 .hasValue(new RouteVariant.Guard(
                         Offers.priority(shop.route()) + 1,
-                        new AddressTerms(List.of("10.8.0.0/24"), false, false),
+                        new ClientAddressNeeds(List.of("10.8.0.0/24"), false, false),
                         List.of()));
         assertThat(here(at("10.8.0.1", route(HOST))).guard(shop)).isEmpty();
     }

@@ -32,8 +32,8 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.offers.WideRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassedJson;
+import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -55,7 +55,7 @@ public final class SharedServicesFixture {
             return with(List.of(routers), offers.facts());
         }
 
-        public Report catching(WideRouter... routers) {
+        public Report catching(WildcardRouter... routers) {
             return with(List.of(routers), Links.WHOLE);
         }
 
@@ -78,10 +78,10 @@ public final class SharedServicesFixture {
                     .put("entry_point", "websecure")
                     .put("internal", false)
                     .put("since", NOW.toEpochMilli());
-            return new Report(node, offers.with(PassedJson.read(passed)));
+            return new Report(node, offers.with(PassthroughJson.read(passed)));
         }
 
-        private Report with(List<WideRouter> wide, Links links) {
+        private Report with(List<WildcardRouter> wide, Links links) {
             return with(offers.home(), Optional.of(new EdgeFacts(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
@@ -155,12 +155,12 @@ public final class SharedServicesFixture {
     }
 
     /** A router for HTTPS that takes every request for every host. */
-    public static WideRouter catchAll(int priority) {
+    public static WildcardRouter catchAll(int priority) {
         return catchAll("HostRegexp(`.+`)", priority);
     }
 
-    public static WideRouter catchAll(String rule, int priority) {
-        return new WideRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, EdgeScheme.HTTPS);
+    public static WildcardRouter catchAll(String rule, int priority) {
+        return new WildcardRouter("rest@file", Optional.of(Rule.asWritten(rule)), priority, EdgeScheme.HTTPS);
     }
 
     /** What node1 runs, with these lines added to its services.yaml. */

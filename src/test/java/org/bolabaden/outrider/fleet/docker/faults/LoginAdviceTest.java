@@ -35,13 +35,13 @@ class LoginAdviceTest {
         TraefikConfig traefik = Stream.of(running)
                 .map(one -> LabelAdapter.read(one.labels()))
                 .reduce(TraefikConfig.EMPTY, TraefikConfig::with);
-        return new DoubtfulLogins(List.of(running), traefik, Instant.EPOCH).all();
+        return new AuthMisconfigurations(List.of(running), traefik, Instant.EPOCH).all();
     }
 
     private static String remedy(String address, Container... running) {
         Container photos =
                 site("photos", "routers.photos.middlewares=login", "middlewares.login.forwardauth.address=" + address);
-        return new LoginServers(List.of(running), LabelAdapter.read(photos.labels()), Optional.of("10.8.0.1"))
+        return new AuthServerAdvice(List.of(running), LabelAdapter.read(photos.labels()), Optional.of("10.8.0.1"))
                 .remedyFor("photos.example.org")
                 .orElse("");
     }

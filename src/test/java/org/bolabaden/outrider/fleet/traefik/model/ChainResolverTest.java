@@ -20,12 +20,12 @@ class ChainResolverTest {
             - {name: loop@file, chain: {middlewares: [loop, loop, loop, loop, loop, loop, loop, loop]}}
             """;
 
-    private static List<Passage> passages(String entryPoint, String routers, String services) {
+    private static List<RequestChain> passages(String entryPoint, String routers, String services) {
         TraefikConfig config = Configs.api(ENTRY_POINTS, routers, services, MIDDLEWARES);
         return new ChainResolver(config).passages(config.http().routers().get("root@file"), entryPoint);
     }
 
-    private static String described(Passage passage) {
+    private static String described(RequestChain passage) {
         return Stream.of(
                         passage.routers().stream().map(Router::name),
                         passage.steps().stream()
@@ -40,7 +40,7 @@ class ChainResolverTest {
     @ParameterizedTest
     @ValueSource(strings = {"ban@file, outer@docker", "outer@docker"})
     void theEntryPointsMiddlewaresComeFirstAndChainsAreFlattened(String listed) {
-        List<Passage> passages =
+        List<RequestChain> passages =
                 passages("secure", "[{name: root@file, service: gone, middlewares: [%s]}]".formatted(listed), "");
 
         assertThat(passages)
@@ -48,7 +48,7 @@ class ChainResolverTest {
                 .containsExactly(
                         "root | ENTRY_POINT:plugin ROUTER:compress ROUTER:basicauth ROUTER:unknown | gone:unknown");
         assertThat(passages.getFirst().steps())
-                .extracting(Passage.Step::listedAs)
+                .extracting(RequestChain.Step::listedAs)
                 .containsOnly("ban@file", "outer@docker");
         assertThat(passages.getFirst().middlewares())
                 .extracting(Middleware::guards)
@@ -115,7 +115,7 @@ class ChainResolverTest {
                   services: {db: {loadBalancer: {servers: [{address: "db:5432"}]}}}
                 """));
 
-        List<Passage> passages =
+        List<RequestChain> passages =
                 new ChainResolver(config).passages(config.tcp().routers().get("root@file"), "secure");
 
         assertThat(passages)

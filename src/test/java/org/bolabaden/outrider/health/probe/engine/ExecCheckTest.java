@@ -154,14 +154,14 @@ class ExecCheckTest {
         }
         assertThat(Files.readAllLines(most))
                 .extracting(line -> Integer.parseInt(line.strip()))
-                .allMatch(count -> count <= CommandCheck.MOST);
+                .allMatch(count -> count <= CommandCheck.MAX);
     }
 
     @Test
     void aHungCommandDelaysNoCheckOverTheNetwork() throws Exception {
         try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, ""))) {
             List<CompletableFuture<ProbeResult>> hung = new ArrayList<>();
-            for (int i = 0; i < 2 * CommandCheck.MOST; i++) {
+            for (int i = 0; i < 2 * CommandCheck.MAX; i++) {
                 hung.add(engine.engine
                         .probeOnce(script("sleep 304").service("s" + i).build())
                         .toCompletableFuture());

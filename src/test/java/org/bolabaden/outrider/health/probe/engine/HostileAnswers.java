@@ -50,7 +50,7 @@ public final class HostileAnswers {
           pointer: {port: 1006, check: {type: dns, query: example.org., record: CNAME, answer: a.example.org}, backends: [{host: 127.0.0.1, port: 1}]}
           grpc: {port: 1007, check: {type: grpc, grpc_service: a.B}, backends: [{host: 127.0.0.1, port: 1}]}
         """;
-    private static final int MOST_CONNECTIONS = 16;
+    private static final int MAX_CONNECTIONS = 16;
 
     private final Map<String, Prober.Source> sources;
 
@@ -106,7 +106,7 @@ public final class HostileAnswers {
     }
 
     private static Reading talk(Prober.Source source, byte[] input, int connections) {
-        if (connections > MOST_CONNECTIONS) {
+        if (connections > MAX_CONNECTIONS) {
             throw new IllegalStateException("it is sent from place to place without end");
         }
         Prober conversation = source.begin();

@@ -137,7 +137,7 @@ class HttpExpectationTest {
 
     @Test
     void onlyTheFirst64KibAreLookedAt() throws Exception {
-        String long64 = "x".repeat(BodyReader.MOST_BODY_BYTES - 1);
+        String long64 = "x".repeat(BodyReader.MAX_BODY_BYTES - 1);
         assertThat(outcome("HTTP/1.1 200 OK\r\n\r\n" + long64 + "ok", body(Optional.empty(), "ok", Map.of())))
                 .isEqualTo("body_mismatch");
         assertThat(outcome("HTTP/1.1 200 OK\r\n\r\n" + long64 + "k", body(Optional.empty(), "xk$", Map.of())))

@@ -95,7 +95,7 @@ class TcpCheckTest {
 
     @Test
     void aPeerThatNeverStopsIsUnexpectedAfter64Kib() throws Exception {
-        try (ServerSocket server = greeting("x".repeat(TcpProber.MOST_BYTES) + "ok", false)) {
+        try (ServerSocket server = greeting("x".repeat(TcpProber.MAX_BYTES) + "ok", false)) {
             assertThat(engine.outcome(at(server).expect("ok"))).isEqualTo("unexpected");
         }
     }

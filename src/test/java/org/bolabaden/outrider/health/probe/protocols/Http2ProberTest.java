@@ -116,7 +116,7 @@ class Http2ProberTest {
     /** Hears the same again and again, until it is enough. */
     private NextStep flood(byte[] part) {
         NextStep turn = hear(frame(SETTINGS, 0, 0));
-        for (int heard = 0; heard <= Http2Prober.MOST_BYTES && reason(turn).equals("undecided"); ) {
+        for (int heard = 0; heard <= Http2Prober.MAX_BYTES && reason(turn).equals("undecided"); ) {
             turn = hear(part);
             heard += part.length;
         }
@@ -252,7 +252,7 @@ class Http2ProberTest {
             heard += more.length;
         }
         assertThat(reason(turn)).isEqualTo("protocol");
-        assertThat(heard).isLessThan(Http2Prober.MOST_BYTES / 4);
+        assertThat(heard).isLessThan(Http2Prober.MAX_BYTES / 4);
     }
 
     @Test
@@ -284,7 +284,7 @@ class Http2ProberTest {
     @Test
     void aBodyWithoutEndFails() {
         hear(frame(SETTINGS, 0, 0), answer());
-        assertThat(reason(hear(frame(DATA, 0, STREAM, new byte[GrpcProber.MOST_BYTES + 1]))))
+        assertThat(reason(hear(frame(DATA, 0, STREAM, new byte[GrpcProber.MAX_BYTES + 1]))))
                 .isEqualTo("protocol");
     }
 

@@ -140,7 +140,7 @@ class HttpProberTest {
 
     @Test
     void onlyTheFirst64KibOfTheBodyAreSearched() {
-        String filler = "x".repeat(BodyReader.MOST_BODY_BYTES - 2);
+        String filler = "x".repeat(BodyReader.MAX_BODY_BYTES - 2);
         assertThat(verdict(OK + "\r\n" + filler + "ok", "ok")).isEqualTo(NextStep.PASSED);
         assertThat(verdict(OK + "\r\n" + filler + "xok", "ok")).isEqualTo(BodyReader.MISMATCH);
     }

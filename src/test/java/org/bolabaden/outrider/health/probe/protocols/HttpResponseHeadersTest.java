@@ -182,7 +182,7 @@ class HttpResponseHeadersTest {
     @Test
     void headersMayHave64KibAndNotMore() {
         String head = OK + "A: ";
-        String filler = "b".repeat(HttpProber.MOST_HEADER_BYTES - head.length() - "\r\n\r\n".length());
+        String filler = "b".repeat(HttpProber.MAX_HEADER_BYTES - head.length() - "\r\n\r\n".length());
 
         assertThat(expecting("A", filler.substring(0, 9)).received(bytes(head + filler + "\r\n\r\n")))
                 .isEqualTo(failed(Kind.HEADER_MISMATCH, "a"));

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** Answers in pieces of any size, and what is none. */
 class ReplyReaderTest {
-    private static final int MOST = 100_000;
+    private static final int MAX = 100_000;
 
     private static List<Reply> read(String said, int piece) throws RedisProtocolException {
-        ReplyReader reader = new ReplyReader(MOST);
+        ReplyReader reader = new ReplyReader(MAX);
         byte[] bytes = said.getBytes(StandardCharsets.UTF_8);
         List<Reply> all = new ArrayList<>();
         for (int at = 0; at < bytes.length; at += piece) {
@@ -60,7 +60,7 @@ class ReplyReaderTest {
                 "+a\rb\r\n",
                 "\r\n",
                 "*1\r\n".repeat(10),
-                "+" + "x".repeat(MOST),
+                "+" + "x".repeat(MAX),
                 "*100\r\n" + ("$5000\r\n" + "x".repeat(5_000) + "\r\n").repeat(30),
                 "*20000\r\n" + ":1\r\n".repeat(20_000))) {
             assertThatThrownBy(() -> read(nonsense, 1_000))

@@ -23,7 +23,7 @@ final class SimulatedOutrider {
     private static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
     private static final long PULSE = 250;
     private static final long PERIOD = 1_000;
-    private static final int MOST_LINKS = 10;
+    private static final int MAX_LINKS = 10;
 
     final int id;
     private final World world;
@@ -118,7 +118,7 @@ final class SimulatedOutrider {
     }
 
     private void discover(SentinelId other, Endpoint address) {
-        boolean known = links.size() >= MOST_LINKS && !follower.roster().places(other, address)
+        boolean known = links.size() >= MAX_LINKS && !follower.roster().places(other, address)
                 || follower.heard().containsKey(other) && !directory.dialsTwice()
                 || links.stream().anyMatch(link -> link.address().equals(address));
         if (!known && directory.nodeAt(address) >= 0) {

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** The sentinels and the Redis of one run, and the wires between them. Nodes are numbered: sentinels, Redis, Outriders. */
 final class World {
     static final String MASTER = "redis-main";
-    private static final int MOST = 8;
-    private static final List<Endpoint> REDIS = IntStream.range(0, MOST)
+    private static final int MAX = 8;
+    private static final List<Endpoint> REDIS = IntStream.range(0, MAX)
             .mapToObj(i -> new Endpoint("redis" + i, 6379))
             .toList();
     private static final List<SentinelId> IDS = IntStream.range(0, 64)

@@ -53,11 +53,11 @@ class FailedTokenLimitTest {
     @Test
     void manyAddressesTakeABoundedMemoryAndTheOneThatGoesOnIsKept() {
         fail("10.8.0.9", FailedTokenLimit.AT_ONCE, NOON);
-        for (int i = 0; i < 10 * FailedTokenLimit.MOST; i++) {
+        for (int i = 0; i < 10 * FailedTokenLimit.MAX; i++) {
             attempts.failed("10." + (100 + i / 65_536) + "." + i / 256 % 256 + "." + i % 256, NOON);
             assertThat(attempts.isExhausted("10.8.0.9", NOON)).isTrue();
         }
 
-        assertThat(attempts.remembered()).isEqualTo(FailedTokenLimit.MOST);
+        assertThat(attempts.remembered()).isEqualTo(FailedTokenLimit.MAX);
     }
 }

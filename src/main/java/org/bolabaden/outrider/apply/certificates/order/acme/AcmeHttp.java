@@ -28,7 +28,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 /** Gives acme4j a {@link BlockingCaller} in the shape that it expects, so that any address of the authority serves. */
 final class AcmeHttp extends HttpClient {
     private static final int LONGEST_ANSWER = 1024 * 1024;
-    private static final int MOST_REDIRECTS = 5;
+    private static final int MAX_REDIRECTS = 5;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final SSLContext tls;
@@ -74,7 +74,7 @@ final class AcmeHttp extends HttpClient {
         for (int redirects = 0; ; redirects++) {
             BlockingCaller.Response response = caller.call(request.method(), url, headers, body, due);
             Optional<URI> next = redirect(request, url, response);
-            if (next.isEmpty() || redirects == MOST_REDIRECTS) {
+            if (next.isEmpty() || redirects == MAX_REDIRECTS) {
                 return answer(request, url, response, handler);
             }
             url = next.get();

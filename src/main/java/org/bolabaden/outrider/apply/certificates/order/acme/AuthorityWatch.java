@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 public final class AuthorityWatch {
     // The pauses between requests for renewal information follow RFC 9773, 4.3.2.
     private static final Duration USUAL_PAUSE = Duration.ofHours(6);
-    private static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
 
@@ -98,7 +98,7 @@ public final class AuthorityWatch {
         try {
             AcmeAuthority.Suggestion said = authority.suggestion(id.get());
             said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
-            return Times.greatest(LEAST_PAUSE, Times.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+            return Times.greatest(MIN_PAUSE, Times.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
         } catch (OrderException unanswered) {
             return Times.greatest(AFTER_FAILURE, Times.least(unanswered.retryAfter(), LONGEST_PAUSE));
         }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 public record SelfTestResult(String name, List<InetAddress> addresses, List<Miss> misses) {
     private static final Pattern ADDRESS =
             Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9a-f]+:[0-9a-f]*:[0-9a-f:]*[0-9a-f]");
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     /** Hashes of the addresses and of their answers, which tell whether a later test sees the same. */
     public record Digest(int addresses, int answers) {}
@@ -121,6 +121,6 @@ public record SelfTestResult(String name, List<InetAddress> addresses, List<Miss
     }
 
     private static String text(Stream<InetAddress> addresses) {
-        return addresses.map(HostResolver::text).sorted().limit(MOST_NAMED).collect(Collectors.joining(", "));
+        return addresses.map(HostResolver::text).sorted().limit(MAX_NAMED).collect(Collectors.joining(", "));
     }
 }

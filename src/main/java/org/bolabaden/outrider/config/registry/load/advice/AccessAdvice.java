@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.Loopback;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.secret.Writers;
+import org.bolabaden.outrider.support.secret.UntrustedWriters;
 
 /**
  * Warns of settings and files that give access to too many people. Each warning names the setting, who can do what, and
@@ -128,7 +128,7 @@ public final class AccessAdvice {
             NodeSettings settings,
             Registry registry,
             Collection<Path> files,
-            Function<Path, Optional<Writers>> writers) {
+            Function<Path, Optional<UntrustedWriters>> writers) {
         AccessAdvice advice = new AccessAdvice(settings);
         Set<Path> reported = new HashSet<>();
         Look look = (setting, path, consequence) -> writers.apply(path)

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
  */
 public final class ConfigurationWarnings {
     private static final int FEWEST_SENTINELS = 3;
-    private static final int CLOUDFLARE_LEAST_TTL = 60;
+    private static final int CLOUDFLARE_MIN_TTL = 60;
     // The longest node name that fits into a record's comment, which has 100 characters in Cloudflare's free plan.
     private static final int CLOUDFLARE_LONGEST_NODE = 78;
 
@@ -135,7 +135,7 @@ public final class ConfigurationWarnings {
     private void check(DnsSettings dns, NodeName node) {
         switch (dns.provider()) {
             case DnsSettings.Cloudflare cloudflare -> {
-                if (!dns.proxied() && dns.ttl().toSeconds() < CLOUDFLARE_LEAST_TTL) {
+                if (!dns.proxied() && dns.ttl().toSeconds() < CLOUDFLARE_MIN_TTL) {
                     warn("dns.ttl", "is below Cloudflare's minimum outside Enterprise plans; expected 1m or more");
                 }
                 if ("http".equals(cloudflare.api().getScheme())) {

@@ -2,8 +2,8 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /** One kind of check: the keys that are specific to it, and how a check is built from them. */
@@ -25,7 +25,7 @@ public interface CheckKind {
     }
 
     /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
-    default void verify(Values own, Mistakes mistakes) {}
+    default void verify(Values own, ErrorCollector mistakes) {}
 
     /** Builds the check, and fills in the remaining defaults. */
     Check build(Check.Common common, Values own);

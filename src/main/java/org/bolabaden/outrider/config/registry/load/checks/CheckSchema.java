@@ -85,10 +85,10 @@ public final class CheckSchema {
 
     private static Optional<RawCheck.Parts> parts(Fields fields, Key<List<RawCheck>> key, Check.Several.Mode mode) {
         List<RawCheck> written = fields.list(key);
-        if (written.size() > Check.Several.MOST) {
-            fields.error(key, "too many checks, expected at most " + Check.Several.MOST);
+        if (written.size() > Check.Several.MAX) {
+            fields.error(key, "too many checks, expected at most " + Check.Several.MAX);
         }
-        List<RawCheck> parts = written.stream().limit(Check.Several.MOST).toList();
+        List<RawCheck> parts = written.stream().limit(Check.Several.MAX).toList();
         return parts.isEmpty() ? Optional.empty() : Optional.of(new RawCheck.Parts(mode, parts));
     }
 }

@@ -4,8 +4,8 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.Check.Dns.RecordType;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -51,7 +51,7 @@ final class DnsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, Mistakes mistakes) {
+    public void verify(Values own, ErrorCollector mistakes) {
         RecordType record = own.value(RECORD);
         own.located(ANSWER)
                 .filter(answer -> !fits(answer.value(), record))

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml;
 final class ExpectSchema {
     /** What an error message says is expected of a key whose text stands for bytes. */
     static final String BYTES =
-            "a text of 1 to " + EscapedBytes.MOST + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for what is not text";
+            "a text of 1 to " + EscapedBytes.MAX + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for what is not text";
 
     private static final StatusSchema CODES = new StatusSchema();
     private static final Key<StatusRanges> STATUS = Key.optional(
@@ -41,7 +41,7 @@ final class ExpectSchema {
             "A text that the first 64 KiB of the body contain.");
     private static final Key<Regex> BODY_REGEX = Key.optional(
             "body_regex",
-            Scalars.text("a regular expression", "an RE2 expression of 1 to " + Regex.MOST + " characters", Regex.MOST)
+            Scalars.text("a regular expression", "an RE2 expression of 1 to " + Regex.MAX + " characters", Regex.MAX)
                     .map(Regex::new),
             "An RE2 expression that matches somewhere in the first 64 KiB of the body.");
     private static final Key<Map<String, HeaderValue>> HEADERS = Key.optional(
@@ -75,7 +75,7 @@ final class ExpectSchema {
                     "a text to expect",
                     BYTES + ", or a tilde and an RE2 expression",
                     TcpExpectation::parse,
-                    schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MOST))
+                    schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MAX))
             .neverShown()
             .map(text -> new Expected(Optional.empty(), Optional.of(text)));
     private static final MappingSchema<Expected> IN_FULL = MappingSchema.of(

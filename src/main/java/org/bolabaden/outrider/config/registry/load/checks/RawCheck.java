@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /**
@@ -49,7 +49,7 @@ public record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts>
     }
 
     /** Reports the keys at this level that a check of the given kind cannot have. */
-    public void refuseUnfit(CheckKind actual, Mistakes mistakes) {
+    public void refuseUnfit(CheckKind actual, ErrorCollector mistakes) {
         for (Key<?> key : CheckKinds.KEYS) {
             written.located(key)
                     .filter(value -> !actual.takes(key, value.value()))
@@ -73,7 +73,7 @@ public record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts>
             Located<?> serviceName,
             Check.Schedule defaultSchedule,
             UnaryOperator<String> addressOf,
-            Mistakes mistakes) {
+            ErrorCollector mistakes) {
         actual.verify(written, mistakes);
         actual.required().stream()
                 .filter(key -> !written.has(key))

@@ -6,8 +6,8 @@ import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.FilePaths;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.secret.Login;
@@ -39,7 +39,7 @@ public final class RedisCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, Mistakes mistakes) {
+    public void verify(Values own, ErrorCollector mistakes) {
         if (own.get(PASSWORD_FILE).isEmpty()) {
             own.located(USER)
                     .ifPresent(

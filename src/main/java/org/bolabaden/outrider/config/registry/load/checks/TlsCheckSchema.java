@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /** Describes the keys of a check of a TLS handshake. */
@@ -27,7 +27,7 @@ final class TlsCheckSchema implements CheckKind {
     }
 
     @Override
-    public void verify(Values own, Mistakes mistakes) {
+    public void verify(Values own, ErrorCollector mistakes) {
         own.located(CheckTlsSchema.TLS)
                 .filter(tls -> !tls.value().wanted())
                 .ifPresent(off -> mistakes.add(off, "a check of type tls needs TLS, expected true or TLS settings"));

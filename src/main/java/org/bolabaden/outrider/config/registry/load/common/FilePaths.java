@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.common;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
@@ -16,10 +16,10 @@ public final class FilePaths {
                     "a file's path",
                     "a path of 1 to " + LONGEST + " characters",
                     text -> Optional.of(text)
-                            .filter(t -> !t.isBlank() && t.length() <= LONGEST && !CommonMistakes.isForeignPath(t))
+                            .filter(t -> !t.isBlank() && t.length() <= LONGEST && !ErrorHints.isForeignPath(t))
                             .map(Path::of),
                     schema -> schema.put("minLength", 1).put("maxLength", LONGEST))
-            .hinting(CommonMistakes::path);
+            .hinting(ErrorHints::path);
 
     /** Accepts any path, and resolves a relative one against the configuration directory. */
     public static final Schema<Path> FORM = resolved(WRITTEN);
@@ -29,8 +29,8 @@ public final class FilePaths {
                     "a path that a proxy's configuration can hold",
                     "letters, digits and any of / . _ - + @ : , =",
                     "[A-Za-z0-9/._+@:,=-]{1,1024}")
-            .onlyIf(text -> !CommonMistakes.isForeignPath(text))
-            .hinting(CommonMistakes::path)
+            .onlyIf(text -> !ErrorHints.isForeignPath(text))
+            .hinting(ErrorHints::path)
             .map(Path::of));
 
     private FilePaths() {}

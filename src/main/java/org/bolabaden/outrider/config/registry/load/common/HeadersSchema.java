@@ -29,7 +29,7 @@ public final class HeadersSchema {
     private static final ScalarSchema<HeaderValue> EXPECTED = Scalars.text(
                     "what a header must be",
                     "a text of 1 to 1024 characters, or a tilde and an RE2 expression",
-                    Regex.MOST)
+                    Regex.MAX)
             .map(HeaderValue::parse)
             .neverShown();
     private static final ScalarSchema<String> VALUE = new ScalarSchema<>(

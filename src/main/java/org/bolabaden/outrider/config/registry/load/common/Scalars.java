@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.values.Percent;
-import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
@@ -31,13 +31,13 @@ public final class Scalars {
                     "a DNS name or an IP address",
                     HostName::parse,
                     s -> s.put("pattern", HOST_SCHEMA_PATTERN).put("maxLength", 253))
-            .hinting(CommonMistakes::host);
+            .hinting(ErrorHints::host);
     public static final ScalarSchema<Endpoint> ENDPOINT = ScalarSchema.text(
                     "an address",
                     "host:port such as 10.8.0.1:9180 or [fd00::1]:9180",
                     Scalars::endpoint,
                     s -> s.put("pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\u0080-\\uffff-]+):[0-9]{1,5}$"))
-            .hinting(CommonMistakes::endpoint);
+            .hinting(ErrorHints::endpoint);
     /** A percentage from 1 to 100. */
     public static final ScalarSchema<Percent> PERCENT = ScalarSchema.text(
                     "a percentage",
@@ -116,7 +116,7 @@ public final class Scalars {
                                 .filter(d -> d.compareTo(shortest) >= 0 && d.compareTo(longest) <= 0),
                         s -> s.put("pattern", DurationText.SCHEMA_PATTERN))
                 .ofAmounts()
-                .hinting(CommonMistakes::duration);
+                .hinting(ErrorHints::duration);
     }
 
     /** Returns the schema of a non-empty text of limited length. */

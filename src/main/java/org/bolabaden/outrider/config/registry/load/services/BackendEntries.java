@@ -7,8 +7,8 @@ import org.bolabaden.outrider.config.registry.BackendEntry;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /** Collects the entries without {@code backends} that add to the backends of a followed HAProxy. */
@@ -22,10 +22,10 @@ final class BackendEntries {
             MaintenanceSchema.KEY);
 
     private final boolean followed;
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final Map<String, BackendEntry> all = new HashMap<>();
 
-    BackendEntries(boolean followed, Mistakes mistakes) {
+    BackendEntries(boolean followed, ErrorCollector mistakes) {
         this.followed = followed;
         this.mistakes = mistakes;
     }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.checks.HeaderValue;
 import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.RegexSize;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 
 /**
  * Estimates and limits the memory that the texts and expressions of a registry's checks will take. A small file can ask for much, because
@@ -16,23 +16,23 @@ import org.bolabaden.outrider.config.registry.yaml.Mistakes;
  */
 final class CheckMemoryLimit {
     // This is a quarter of the heap, and leaves 3 kB to each backend of the largest registry.
-    private static final int MOST_MIB = 64;
+    private static final int MAX_MIB = 64;
     private static final int BYTES_OF_STEP = 100;
     private static final int BYTES_OF_ENTRY = 100;
     // An expected text comes with a search table of four bytes for each of its own.
     private static final int BYTES_OF_EXPECTED = 5;
 
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final Set<Regex> compiled = new HashSet<>();
     private long bytes;
 
-    CheckMemoryLimit(Mistakes mistakes) {
+    CheckMemoryLimit(ErrorCollector mistakes) {
         this.mistakes = mistakes;
     }
 
     /** Returns true if the limit was passed. That was reported, and no more checks should be made. */
     boolean isExhausted() {
-        return bytes > MOST_MIB << 20;
+        return bytes > MAX_MIB << 20;
     }
 
     /** Counts a check, or one part of a combined check, for all backends of the service. */
@@ -49,7 +49,7 @@ final class CheckMemoryLimit {
         if (isExhausted()) {
             mistakes.add(
                     service.name(),
-                    "the checks of all backends need more than " + MOST_MIB
+                    "the checks of all backends need more than " + MAX_MIB
                             + " MiB from here on, expected fewer or shorter headers, texts and expressions");
         }
     }

@@ -165,7 +165,7 @@ public final class DecodedServices {
                     all.add(new Entry(service, begin, end));
                 }
             }
-            return isWhole() || (run == runs.size() && earlierValues + values <= YamlReader.MOST_VALUES)
+            return isWhole() || (run == runs.size() && earlierValues + values <= YamlReader.MAX_VALUES)
                     ? Optional.of(new DecodedServices(whole, all, earlierValues + values))
                     : Optional.empty();
         }

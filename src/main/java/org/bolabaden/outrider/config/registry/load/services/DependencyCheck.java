@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -20,15 +20,15 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 /** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
 final class DependencyCheck {
     private final Map<ServiceName, List<Located<ServiceName>>> parents = new LinkedHashMap<>();
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
 
-    private DependencyCheck(List<RawService> services, Mistakes mistakes) {
+    private DependencyCheck(List<RawService> services, ErrorCollector mistakes) {
         this.mistakes = mistakes;
         services.forEach(service ->
                 parents.putIfAbsent(service.name().value(), service.keys().list(ServiceSchema.DEPENDS_ON)));
     }
 
-    static void check(List<RawService> services, Mistakes mistakes) {
+    static void check(List<RawService> services, ErrorCollector mistakes) {
         DependencyCheck dependencies = new DependencyCheck(services, mistakes);
         dependencies.parents.forEach(dependencies::checkNames);
         dependencies.checkCycles();

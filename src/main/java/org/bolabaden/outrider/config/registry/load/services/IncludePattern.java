@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 
 /** How an entry of {@code include:} is written: a relative path whose segments may be globs. */
@@ -17,7 +17,7 @@ public final class IncludePattern {
                     "a relative path or glob such as services.d/*.yaml, without .. and inside the configuration directory",
                     text -> Optional.of(text).filter(IncludePattern::isValid),
                     schema -> schema.put("pattern", "^(?![/~])(?!(.*/)?\\.\\.(/|$)).{1,1024}$"))
-            .hinting(CommonMistakes::path);
+            .hinting(ErrorHints::path);
 
     private IncludePattern() {}
 
@@ -42,7 +42,7 @@ public final class IncludePattern {
     }
 
     private static boolean isValid(String text) {
-        if (text.isBlank() || text.length() > 1024 || text.startsWith("/") || CommonMistakes.isForeignPath(text)) {
+        if (text.isBlank() || text.length() > 1024 || text.startsWith("/") || ErrorHints.isForeignPath(text)) {
             return false;
         }
         List<String> segments = segments(text);

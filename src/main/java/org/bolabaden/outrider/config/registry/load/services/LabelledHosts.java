@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.ServedHost;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -23,7 +23,7 @@ final class LabelledHosts {
     private final boolean expected;
     private final Set<NodeName> nodes;
     private final NodeLookup lookup;
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final Map<String, ServedHost> all = new HashMap<>();
 
     /**
@@ -31,7 +31,7 @@ final class LabelledHosts {
      *
      * @param expected whether discovery is on; if it is not, an entry without backends is a mistake
      */
-    LabelledHosts(boolean expected, Set<NodeName> nodes, NodeLookup lookup, Mistakes mistakes) {
+    LabelledHosts(boolean expected, Set<NodeName> nodes, NodeLookup lookup, ErrorCollector mistakes) {
         this.expected = expected;
         this.nodes = nodes;
         this.lookup = lookup;

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.services.PrimarySchema.Choice;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.observe.QuotableText;
 import org.bolabaden.outrider.support.secret.Login;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.tls.CheckTls;
  * @param nodes resolves hosts to the addresses of nodes
  * @param mistakes collects what is wrong in the files
  */
-record PrimaryAssembly(NodeLookup nodes, Mistakes mistakes) {
+record PrimaryAssembly(NodeLookup nodes, ErrorCollector mistakes) {
     /** Returns how the service's primary is determined, or empty if it has no primary. */
     Optional<PrimarySource> source(Values written, Check check, List<Backend> backends) {
         Optional<PrimarySource> sentinels = written.get(PrimarySchema.SENTINEL)

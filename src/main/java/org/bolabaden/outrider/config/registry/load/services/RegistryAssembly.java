@@ -31,8 +31,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -44,10 +44,10 @@ public final class RegistryAssembly {
     private static final int SERVICE_SIZE = 2;
 
     /** Every node keeps connections to every other, so their number has a limit of its own. */
-    public static final int MOST_NODES = 1_000;
+    public static final int MAX_NODES = 1_000;
 
     private final NodeSettings settings;
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final List<RawService> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final UniqueNames nodeNames;
@@ -64,7 +64,7 @@ public final class RegistryAssembly {
      *
      * @param settings this node's name and the fallback defaults of checks
      */
-    public RegistryAssembly(NodeSettings settings, Mistakes mistakes) {
+    public RegistryAssembly(NodeSettings settings, ErrorCollector mistakes) {
         this.settings = settings;
         this.mistakes = mistakes;
         this.nodeNames = new UniqueNames("duplicate node", mistakes);
@@ -86,10 +86,10 @@ public final class RegistryAssembly {
                                 name,
                                 row.value().get(RegistrySchema.ADDRESS),
                                 row.value().list(MaintenanceSchema.KEY)));
-                if (nodes.size() == MOST_NODES + 1) {
+                if (nodes.size() == MAX_NODES + 1) {
                     mistakes.add(
                             row.name(),
-                            "more than " + MOST_NODES + " nodes, expected fewer; divide them into several groups");
+                            "more than " + MAX_NODES + " nodes, expected fewer; divide them into several groups");
                 }
             }
         });

@@ -11,12 +11,12 @@ import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.TableSchema;
@@ -143,7 +143,7 @@ public final class RegistrySchema {
                 Optional.empty());
     }
 
-    private static Optional<RawService> readPool(RawService service, Located<Values> pool, Mistakes mistakes) {
+    private static Optional<RawService> readPool(RawService service, Located<Values> pool, ErrorCollector mistakes) {
         ServiceName primary = service.name().value();
         String name = primary.value() + ENDING;
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {

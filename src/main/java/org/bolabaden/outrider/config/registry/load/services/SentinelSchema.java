@@ -13,12 +13,12 @@ import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePaths;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -102,7 +102,7 @@ final class SentinelSchema {
     }
 
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
-    static SentinelSettings resolve(Values written, NodeLookup nodes, Mistakes mistakes) {
+    static SentinelSettings resolve(Values written, NodeLookup nodes, ErrorCollector mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<Login> redis = written.get(PASSWORD_FILE).map(file -> new Login(written.get(USER), file));
         // If the Sentinels have their own password, it is unlikely to belong to the Redis user, so that user is not
@@ -125,7 +125,8 @@ final class SentinelSchema {
      * Resolves the Sentinels' addresses and reports duplicates. A Sentinel listed twice, even under two names, would
      * count twice in every majority.
      */
-    private static List<Endpoint> reached(List<Located<Endpoint>> sentinels, NodeLookup nodes, Mistakes mistakes) {
+    private static List<Endpoint> reached(
+            List<Located<Endpoint>> sentinels, NodeLookup nodes, ErrorCollector mistakes) {
         UniqueNames once = new UniqueNames("duplicate sentinel", mistakes);
         List<Endpoint> reached = new ArrayList<>();
         for (Located<Endpoint> written : sentinels) {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
  * have compatible settings.
  */
 final class ServiceOverlapCheck {
-    private final Mistakes mistakes;
+    private final ErrorCollector mistakes;
     private final UniqueNames names;
     private final UniqueNames hosts;
     private final UniqueNames paths;
@@ -29,7 +29,7 @@ final class ServiceOverlapCheck {
     private final UniqueNames serverNames;
     private final Map<Object, Service> first = new HashMap<>();
 
-    ServiceOverlapCheck(Mistakes mistakes) {
+    ServiceOverlapCheck(ErrorCollector mistakes) {
         this.mistakes = mistakes;
         this.names = new UniqueNames("duplicate name of a service", mistakes);
         this.hosts = new UniqueNames("duplicate host", mistakes);

@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.TableSchema;
@@ -218,7 +218,7 @@ public final class SiteSchema {
     }
 
     /** Reports keys of a service that do not go together. */
-    static void verify(Service service, Values keys, Mistakes mistakes) {
+    static void verify(Service service, Values keys, ErrorCollector mistakes) {
         BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> mistakes.add(at, why));
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.load.common.Scalars;
 import org.bolabaden.outrider.config.registry.settings.CommandSocket;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Api;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.ApiTls;
-import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -103,6 +103,6 @@ final class ApiSchema {
                     any.addObject().putArray("enum").add(true).add(false);
                 },
                 ScalarSchema.Repeated.NAMES,
-                CommonMistakes::path);
+                ErrorHints::path);
     }
 }

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Rfc2136;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Withdrawal;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -188,7 +188,7 @@ final class DnsSchema {
 
     /** Returns the record names, and reports any that is repeated or lies outside the zone. */
     private static List<String> names(Fields fields) {
-        Mistakes mistakes = fields.where().mistakes();
+        ErrorCollector mistakes = fields.where().mistakes();
         Optional<String> zone = fields.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
         for (Located<String> name : fields.list(NAMES)) {

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 /** Describes {@code health_checks:}. */
 final class HealthChecksSchema {
     private static final HealthChecks STANDARD = HealthChecks.DEFAULT;
-    private static final BigDecimal MOST_JITTER = new BigDecimal("0.5");
+    private static final BigDecimal MAX_JITTER = new BigDecimal("0.5");
 
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval",
@@ -114,6 +114,6 @@ final class HealthChecksSchema {
         BigDecimal share = text.endsWith("%")
                 ? new BigDecimal(text.substring(0, text.length() - 1)).movePointLeft(2)
                 : new BigDecimal(text);
-        return Optional.of(share).filter(s -> s.compareTo(MOST_JITTER) <= 0).map(BigDecimal::doubleValue);
+        return Optional.of(share).filter(s -> s.compareTo(MAX_JITTER) <= 0).map(BigDecimal::doubleValue);
     }
 }

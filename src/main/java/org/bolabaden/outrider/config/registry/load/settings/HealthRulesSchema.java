@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Describes the keys of {@code health_checks:} that judge one backend. */
 final class HealthRulesSchema {
-    private static final int MOST_WITNESSES = 16;
+    private static final int MAX_WITNESSES = 16;
     private static final ScalarSchema<Integer> PENALTY = Scalars.wholeNumber("a penalty", 1, 100_000);
 
     private static final Key<Optional<Duration>> SLOW_INTERVAL = Key.optional(
@@ -67,7 +67,7 @@ final class HealthRulesSchema {
 
     private static final Key<List<Endpoint>> WITNESSES = Key.optional(
             "witnesses",
-            new ListSchema<>(Scalars.ENDPOINT, 0, "a list of at most " + MOST_WITNESSES + " addresses"),
+            new ListSchema<>(Scalars.ENDPOINT, 0, "a list of at most " + MAX_WITNESSES + " addresses"),
             "More hosts to probe for a network partition, as host:port. A refused connection counts as reachable.");
     private static final Key<Optional<IsolationGuard>> ISOLATION = Key.optional(
                     "isolation",
@@ -107,8 +107,8 @@ final class HealthRulesSchema {
 
     private static Optional<IsolationGuard> isolation(Fields fields) {
         List<Endpoint> witnesses = fields.list(WITNESSES);
-        if (witnesses.size() > MOST_WITNESSES) {
-            fields.error(WITNESSES, witnesses.size() + " witnesses, expected at most " + MOST_WITNESSES);
+        if (witnesses.size() > MAX_WITNESSES) {
+            fields.error(WITNESSES, witnesses.size() + " witnesses, expected at most " + MAX_WITNESSES);
         }
         return Optional.of(new IsolationGuard(witnesses));
     }

@@ -33,10 +33,10 @@ final class PeersSchema {
                             0,
                             "a list of peers")
                     .then((peers, where) -> {
-                        if (peers.value().size() > RegistryAssembly.MOST_NODES) {
+                        if (peers.value().size() > RegistryAssembly.MAX_NODES) {
                             where.error(
                                     peers.place(),
-                                    "more than " + RegistryAssembly.MOST_NODES + " peers, expected fewer");
+                                    "more than " + RegistryAssembly.MAX_NODES + " peers, expected fewer");
                         }
                         return Optional.of(peers.value());
                     }),

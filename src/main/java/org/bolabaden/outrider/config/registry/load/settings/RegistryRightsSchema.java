@@ -7,8 +7,8 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.common.FilePaths;
 import org.bolabaden.outrider.config.registry.load.common.Scalars;
 import org.bolabaden.outrider.config.registry.settings.RegistryRights;
-import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -27,7 +27,7 @@ final class RegistryRightsSchema {
                             .onlyIf(path -> !ANSWERS.contains(path.toString()))
                             .hinting(text -> ANSWERS.contains(text)
                                     ? "write a directory, or leave the key out: then it may read none"
-                                    : CommonMistakes.path(text))),
+                                    : ErrorHints.path(text))),
                     0,
                     "a directory or a list of them, such as /etc/bolabaden/secrets/registry"),
             "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.common.FilePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.Mistakes;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -28,7 +28,7 @@ public final class TemplateOutputs {
      * @param watcher watcher.yaml as written
      * @param directory what relative paths are relative to
      */
-    public static void check(Yaml watcher, Path directory, Mistakes mistakes) {
+    public static void check(Yaml watcher, Path directory, ErrorCollector mistakes) {
         UniqueNames outputs = new UniqueNames("two templates write the same file", mistakes);
         List<Yaml> templates = value(watcher, "templates") instanceof Yaml.Sequence list ? list.items() : List.of();
         Set<Path> read = read(watcher, templates, directory);

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.load.common.FilePaths;
 import org.bolabaden.outrider.config.registry.load.services.TemplateKinds;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.CommandSchema;
-import org.bolabaden.outrider.config.registry.yaml.CommonMistakes;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
@@ -25,7 +25,7 @@ final class TemplateSchema {
                             text -> Optional.of(text).filter(TemplateSchema::isTemplate),
                             schema -> schema.put(
                                     "pattern", "^(?!builtin:).+|^builtin:(" + String.join("|", BUILTINS) + ")$"))
-                    .hinting(CommonMistakes::path)
+                    .hinting(ErrorHints::path)
                     .then((input, where) -> Optional.of(
                             input.value().startsWith(Template.BUILTIN)
                                     ? input.value()

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.secret.Writers;
+import org.bolabaden.outrider.support.secret.UntrustedWriters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +76,7 @@ class AccessAdviceTest {
         ConfigurationFiles files = new ConfigurationFiles(directory)
                 .with("watcher.yaml", "api: {token_file: /srv/secrets/token}", "state_dir: /srv/state")
                 .with("services.yaml", "version: 1");
-        Writers open = new Writers(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
+        UntrustedWriters open = new UntrustedWriters(Path.of("/srv"), "everybody on this machine", "chmod o-w /srv");
 
         List<String> lines = AccessAdvice.ofFiles(
                 files.read().settings(),

@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
+import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
+import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityWatch;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Does the I/O for the {@link OrderPlanner}, which decides on certificate orders at one ACME authority: feeds it the
+ * fleet's state, saves its own state, and publishes that to the peers. The class is thread-safe.
+ */
+final class OrderCoordinator {
+    // Let's Encrypt allows an address ten new accounts in three hours.
+    private static final Duration BETWEEN_ACCOUNTS = Duration.ofDays(1);
+
+    private final CertificateSettings settings;
+    private final AuthorityWatch watch;
+    private final OrderPlanner book;
+    private final OrderFiles files;
+    private final FleetCertificates fleet;
+    private final AccountProofs proofs;
+    private final Supplier<List<WantedSet>> wanted;
+    private Map<String, Optional<OrderReport>> parsed = Map.of();
+    private String published = "";
+    // Only the ordering thread uses the next two fields.
+    private AcmeAuthority authority;
+    private Deadline nextAccount = Deadline.now();
+
+    /** Reads the state that an earlier process saved. The settings must have an email address. */
+    OrderCoordinator(
+            NodeName node,
+            CertificateSettings settings,
+            OrderFiles files,
+            FleetCertificates fleet,
+            AccountProofs proofs,
+            Supplier<List<WantedSet>> wanted,
+            AuthorityClock clock) {
+        this.settings = settings;
+        this.files = files;
+        this.fleet = fleet;
+        this.proofs = proofs;
+        this.wanted = wanted;
+        this.authority = new AcmeAuthority(
+                settings.directory(),
+                settings.caFile(),
+                settings.email().orElseThrow(),
+                files.account(),
+                settings.externalAccount());
+        this.watch = new AuthorityWatch(authority, clock);
+        this.book = new OrderPlanner(files.read(
+                OrderReport.empty(node, settings.directory().toString(), OrderKeys.thumbprint(authority.account()))));
+    }
+
+    boolean isFor(CertificateSettings other) {
+        return settings.equals(other);
+    }
+
+    AcmeAuthority authority() {
+        return authority;
+    }
+
+    /** Replaces the account that the authority has closed. Returns false if the last replacement was too recent. */
+    boolean replaceAccount() {
+        if (!nextAccount.hasPassed()) {
+            return false;
+        }
+        nextAccount = Deadline.after(BETWEEN_ACCOUNTS);
+        authority = new AcmeAuthority(
+                authority.directory(), authority.caFile(), authority.email(), files.newAccount(), authority.external());
+        book.useAccount(OrderKeys.thumbprint(authority.account()));
+        return true;
+    }
+
+    OrderFiles files() {
+        return files;
+    }
+
+    AuthorityWatch watch() {
+        return watch;
+    }
+
+    OrderPlanner book() {
+        return book;
+    }
+
+    /**
+     * Updates the state of this node's certificate orders from the held certificates and the peers' reports, then saves
+     * it and publishes it to the peers.
+     */
+    synchronized void refresh() {
+        List<CertificateReport> peerReports = fleet.peers().stream()
+                .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                .flatMap(peer -> peer.report().stream())
+                .toList();
+        book.see(
+                new OrderInput(
+                        wanted.get(),
+                        fleet.held().stream()
+                                .map(KeyedCertificate::facts)
+                                .collect(Collectors.toMap(CertificateFacts::names, facts -> facts)),
+                        peerReports.stream()
+                                .flatMap(report -> report.held().stream())
+                                .distinct()
+                                .toList(),
+                        reports(peerReports),
+                        watch.windows()),
+                watch.now());
+        files.save(book.toKeep());
+        String text = proofs.added(OrderReportJson.write(book.report()));
+        if (!text.equals(published)) {
+            published = text;
+            fleet.publish(text);
+        }
+    }
+
+    private List<OrderReport> reports(List<CertificateReport> peerReports) {
+        Map<String, Optional<OrderReport>> before = parsed;
+        Map<String, Optional<OrderReport>> now = new LinkedHashMap<>();
+        peerReports.stream()
+                .map(CertificateReport::orders)
+                .filter(proofs::holdsFor)
+                .forEach(orders -> now.computeIfAbsent(
+                        orders, text -> before.containsKey(text) ? before.get(text) : OrderReportJson.read(text)));
+        parsed = now;
+        return now.values().stream().flatMap(Optional::stream).toList();
+    }
+}

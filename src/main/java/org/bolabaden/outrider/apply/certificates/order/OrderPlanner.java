@@ -1,0 +1,371 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.order.OrderLimits.Occasion;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+
+/**
+ * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
+ * The class is thread-safe.
+ *
+ * <p>A node first {@linkplain #claim announces} the certificates that it will order, and waits until its peers can have
+ * heard that. It then tests and orders {@linkplain #claimed those that are left}, skipping those for which a peer's announcement takes
+ * precedence. Each order begins with {@link #placing}, and ends with {@link #issued} or {@link #failed}. Many orders may be under way, but their
+ * certificates are issued one by one, and an order is given up if the limits no longer allow its certificate.
+ */
+final class OrderPlanner {
+    // The self-tests of this many certificates run side by side.
+    private static final int MAX_CLAIMED = 50;
+    // After this many certificates a node announces the rest anew, so that its peers hear the results before it spends
+    // more
+    // of a budget.
+    private static final int MAX_ASKED = 5;
+    // An order must start within this time after it was announced to the peers, so that it ends before they stop
+    // waiting.
+    private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeAuthority.LONGEST_ORDER);
+    // Orders are paced, because Let's Encrypt allows an account 300 in three hours.
+    private static final Duration PER_ORDER = Duration.ofSeconds(40);
+    private static final int BURST = 200;
+    // Retries get only a part of the burst, so that many failing names hold up no new one.
+    private static final int BURST_OF_RETRIES = 100;
+
+    private final OrderMemory memory;
+    private final Map<NameSet, Instant> noticed = new HashMap<>();
+    private final Set<NameSet> forced = new HashSet<>();
+    private final Set<NameSet> underWay = new HashSet<>();
+    private final RetestSchedule retests = new RetestSchedule();
+    private OrderReport identity;
+    private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
+    private List<WantedSet> needed = List.of();
+    private Optional<OrderClaim> claim = Optional.empty();
+    private Optional<NameSet> asking = Optional.empty();
+    private int askedSinceClaim;
+    private Instant ordersPaidAt = Instant.EPOCH;
+
+    /**
+     * Continues from the state that an earlier process saved. A certificate that it was still ordering counts as
+     * issued, because the authority may have issued it.
+     */
+    OrderPlanner(OrderReport saved) {
+        identity = saved;
+        memory = new OrderMemory(saved.node(), saved.history());
+        saved.claim()
+                .ifPresent(last -> last.sets().stream()
+                        .limit(1)
+                        .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
+    }
+
+    /** Updates which certificates are needed and due, from those held, the wanted names and the peers' reports. */
+    synchronized void see(OrderInput latest, Instant now) {
+        Map<NameSet, CertificateFacts> before = input.held();
+        input = latest;
+        latest.peers().stream()
+                .filter(peer -> peer.authority().equals(identity.authority()))
+                .forEach(peer -> memory.hear(peer.history(), now));
+        needed = latest.needed(memory::failsByDns, now);
+        Set<NameSet> names = able(needed.stream());
+        Set<NameSet> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
+        forced.retainAll(names);
+        noticed.keySet().retainAll(due);
+        retests.keepOnly(due);
+        memory.stuck().keySet().removeIf(set -> !names.contains(set) || isMended(set, before));
+        due.forEach(set -> noticed.merge(set, now, Times::least));
+    }
+
+    private boolean isMended(NameSet names, Map<NameSet, CertificateFacts> before) {
+        return input.heldFor(names)
+                .filter(held -> !held.equals(before.get(names)))
+                .isPresent();
+    }
+
+    /** Drops outdated history, now that the authority has just confirmed the time. */
+    synchronized void confirmed(Instant now) {
+        memory.forgetOld(now);
+        memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderClaim.PATIENCE)));
+    }
+
+    synchronized OrderReport report() {
+        return new OrderReport(
+                identity.node(),
+                identity.authority(),
+                identity.thumbprint(),
+                able(needed.stream()),
+                claim,
+                memory.stuck(),
+                memory.history());
+    }
+
+    /** Returns the state that must survive a restart: the history, and the order whose certificate the authority is issuing. */
+    synchronized OrderReport toKeep() {
+        return identity.remembering(
+                asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
+    }
+
+    private static Set<NameSet> able(Stream<WantedSet> sets) {
+        return sets.filter(WantedSet::canBeProven).map(WantedSet::names).collect(Collectors.toSet());
+    }
+
+    synchronized OrderInput input() {
+        return input;
+    }
+
+    synchronized List<WantedSet> needed() {
+        return needed;
+    }
+
+    /** Returns when this node may order each needed certificate whose ACME challenge it can answer. */
+    synchronized Map<WantedSet, EarliestOrderTime> turns(Instant now) {
+        OrderReport own = report();
+        Map<WantedSet, EarliestOrderTime> turns = new LinkedHashMap<>();
+        needed.stream().filter(WantedSet::canBeProven).forEach(set -> turns.put(set, turn(set.names(), own, now)));
+        return turns;
+    }
+
+    private EarliestOrderTime turn(NameSet names, OrderReport own, Instant now) {
+        OrderQueue queue = new OrderQueue(names, own, input, now);
+        Instant since = noticed.get(names);
+        if (since == null && !forced.contains(names)) {
+            return new EarliestOrderTime(Times.greatest(dueAt(names), now.plusSeconds(1)), "");
+        }
+        EarliestOrderTime turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
+        return turn.orLater(new EarliestOrderTime(
+                pace(names), "this node has reached the CA's three-hour rate limit, and retries later"));
+    }
+
+    private Instant pace(NameSet names) {
+        return ordersPaidAt.minus(PER_ORDER.multipliedBy(isRetry(names) ? BURST_OF_RETRIES : BURST));
+    }
+
+    private boolean isRetry(NameSet names) {
+        return memory.refusal(names).isPresent() && !forced.contains(names);
+    }
+
+    private Instant dueAt(NameSet names) {
+        return input.heldFor(names)
+                .map(held ->
+                        RenewalTime.of(held, Optional.ofNullable(input.windows().get(held.fingerprint()))))
+                .orElse(Instant.EPOCH);
+    }
+
+    /** Returns when this node has work for each certificate: its turn, or an earlier repetition of the self-test. */
+    synchronized Map<WantedSet, Instant> work(Instant now) {
+        OrderReport own = report();
+        Map<WantedSet, Instant> times = new LinkedHashMap<>();
+        turns(now)
+                .forEach((set, turn) -> times.put(
+                        set,
+                        retested(set.names())
+                                .map(refusal -> new OrderQueue(set.names(), own, input, now)
+                                        .retestAt(retests.due(set.names(), refusal)))
+                                .map(retest -> Times.least(turn.at(), Times.greatest(retest, pace(set.names()))))
+                                .orElse(turn.at())));
+        return times;
+    }
+
+    /** Returns the refusal of a due certificate whose self-test failed at this node. Another node may see DNS and the nodes otherwise. */
+    private Optional<FailedOrder> retested(NameSet names) {
+        return noticed.containsKey(names)
+                ? memory.refusal(names)
+                        .filter(refusal -> refusal.node().equals(identity.node())
+                                && refusal.test().isPresent())
+                : Optional.empty();
+    }
+
+    /** Returns what the failed self-tests of this node's refused orders saw. */
+    synchronized Map<NameSet, SelfTestResult.Digest> failedTests() {
+        Map<NameSet, SelfTestResult.Digest> tests = new HashMap<>();
+        noticed.keySet()
+                .forEach(names -> retested(names).flatMap(FailedOrder::test).ifPresent(seen -> tests.put(names, seen)));
+        return tests;
+    }
+
+    /** Has the self-test of a refused name repeated soon, because its addresses in DNS have changed. */
+    synchronized void moved(NameSet names) {
+        retested(names).ifPresent(refusal -> retests.hasten(names, refusal));
+    }
+
+    /** Returns the certificates for which this node has work now: retries last, and otherwise the longest-waiting first. */
+    synchronized List<WantedSet> ready(Instant now) {
+        return work(now).entrySet().stream()
+                .filter(work -> !work.getValue().isAfter(now))
+                .sorted(Comparator.comparing((Map.Entry<WantedSet, Instant> work) ->
+                                isRetry(work.getKey().names()))
+                        .thenComparing(Map.Entry::getValue))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Makes this node order the matching certificates once, even if they are not due, and returns their names. */
+    synchronized List<NameSet> force(Predicate<NameSet> meant) {
+        List<NameSet> sets =
+                able(needed.stream()).stream().filter(meant).sorted().toList();
+        forced.addAll(sets);
+        return sets;
+    }
+
+    /** Returns true if this node has work that no valid announcement of its own covers. */
+    synchronized boolean needsClaim(Instant now) {
+        Optional<OrderClaim> valid = validClaim(now);
+        return Stream.concat(setsUnderWay(), ready(now).stream().limit(MAX_CLAIMED - MAX_ASKED))
+                .anyMatch(set -> valid.filter(held -> held.has(set.names())).isEmpty());
+    }
+
+    private Stream<WantedSet> setsUnderWay() {
+        return claim.stream().flatMap(held -> held.sets().stream()).filter(set -> underWay.contains(set.names()));
+    }
+
+    /** Returns the certificates whose orders are placed and have not ended. */
+    synchronized Set<NameSet> underWay() {
+        return Set.copyOf(underWay);
+    }
+
+    private Optional<OrderClaim> validClaim(Instant now) {
+        return askedSinceClaim < MAX_ASKED
+                ? claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
+                : Optional.empty();
+    }
+
+    /** Reserves the certificates for which this node has work now, so that its peers wait. Returns whether there are any. */
+    synchronized boolean claim(Instant now) {
+        List<WantedSet> sets = Stream.concat(
+                        setsUnderWay(),
+                        ready(now).stream().limit(MAX_CLAIMED).filter(set -> !underWay.contains(set.names())))
+                .toList();
+        claim = sets.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OrderClaim(
+                        now,
+                        false,
+                        sets,
+                        claim.map(OrderClaim::findings).orElse(Map.of()),
+                        claim.filter(OrderClaim::needsPort).isPresent()));
+        askedSinceClaim = 0;
+        return claim.isPresent();
+    }
+
+    /** Returns the announced certificates that are still this node's to order. Call it once the peers can have heard of them. */
+    synchronized List<WantedSet> claimed(Instant now) {
+        OrderReport own = report();
+        claim = validClaim(now).flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
+        underWay.removeIf(names -> claim.filter(held -> held.has(names)).isEmpty());
+        return claim.map(OrderClaim::sets).orElse(List.of());
+    }
+
+    /** Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if that is news. */
+    synchronized boolean found(Map<NameSet, String> findings, boolean needsPort) {
+        Optional<OrderClaim> before = claim;
+        claim = claim.map(held -> held.with(findings, needsPort));
+        return !claim.equals(before);
+    }
+
+    private boolean isStillOurs(NameSet names, OrderReport own, Instant now) {
+        boolean byForce = forced.contains(names);
+        Instant since = own.claim().map(OrderClaim::since).orElse(now);
+        return (byForce || noticed.containsKey(names))
+                && !new OrderQueue(names, own, input, now).mustYield()
+                && (byForce
+                        || own.historyOf(names)
+                                .lastIssued()
+                                .filter(last -> !last.isBefore(since))
+                                .isEmpty())
+                && isAllowed(names, own, retested(names).isPresent(), now);
+    }
+
+    private boolean isAllowed(NameSet names, OrderReport own, boolean changed, Instant now) {
+        Occasion unforced = changed ? Occasion.CHANGED : Occasion.DUE;
+        return !OrderLimits.earliest(
+                        names, own, input.heldFor(names), forced.contains(names) ? Occasion.FORCED : unforced)
+                .at()
+                .isAfter(now);
+    }
+
+    /**
+     * Takes the result of a self-test, and returns whether the authority is to be asked. It always is, unless the test was only repeated
+     * and saw nothing new.
+     */
+    synchronized boolean tested(NameSet names, SelfTestResult.Digest seen, Instant now) {
+        Optional<FailedOrder> same =
+                retested(names).filter(refusal -> refusal.test().equals(Optional.of(seen)));
+        if (same.isEmpty() || isAllowed(names, report(), false, now)) {
+            return true;
+        }
+        retests.unchanged(names, same.get(), now);
+        withdraw(names);
+        return false;
+    }
+
+    /** Records that an order is about to be sent to the authority. */
+    synchronized void placing(NameSet names, Instant now) {
+        underWay.add(names);
+        ordersPaidAt = Times.greatest(ordersPaidAt, now).plus(PER_ORDER);
+    }
+
+    /** Records that the authority is about to be asked to issue the certificate. */
+    synchronized void asking(NameSet names) {
+        asking = Optional.of(names);
+        askedSinceClaim++;
+    }
+
+    /**
+     * Records a successful order.
+     *
+     * @param before the certificate that this node had for these names
+     * @param replaces whether the authority accepted the new certificate as its successor, which is exempt from rate
+     *     limits inside the renewal window
+     */
+    synchronized void issued(NameSet names, Optional<CertificateFacts> before, boolean replaces, Instant now) {
+        boolean exempt = replaces
+                && before.map(old -> input.windows().get(old.fingerprint()))
+                        .filter(window -> now.isAfter(window.start()) && now.isBefore(window.end()))
+                        .isPresent();
+        memory.issued(names, before.isEmpty(), exempt, now);
+        done(names);
+    }
+
+    synchronized void failed(NameSet names, OrderException failure, Instant now) {
+        memory.failed(names, input.heldFor(names).isEmpty(), failure, now);
+        done(names);
+    }
+
+    private void done(NameSet names) {
+        forced.remove(names);
+        withdraw(names);
+    }
+
+    private void withdraw(NameSet names) {
+        underWay.remove(names);
+        asking = Optional.empty();
+        claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));
+    }
+
+    /** Goes on with another account. Its orders must be announced anew, so that the peers answer its challenges. */
+    synchronized void useAccount(String thumbprint) {
+        identity = identity.withAccount(thumbprint);
+        release();
+    }
+
+    /** Withdraws this node's announcement of certificate orders, so that its peers no longer wait for it. */
+    synchronized void release() {
+        underWay.clear();
+        asking = Optional.empty();
+        claim = Optional.empty();
+    }
+}

@@ -1,0 +1,131 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+
+/** Adds and removes TXT records by dynamic updates (RFC 2136), in any zone of the server. */
+final class Rfc2136TxtRecords implements TxtRecords {
+    private static final int TTL = 10;
+
+    private final DnsSettings.Rfc2136 settings;
+    private final NameServer server;
+    private final Map<String, String> zones = new HashMap<>();
+
+    Rfc2136TxtRecords(DnsSettings.Rfc2136 settings) {
+        this.settings = settings;
+        this.server = new NameServer(settings.server());
+    }
+
+    @Override
+    public String zoneOf(String name) throws ZoneException {
+        try {
+            String zone = zones.get(name);
+            if (zone == null) {
+                zone = findZone(name);
+                zones.put(name, zone);
+            }
+            return zone;
+        } catch (IOException failed) {
+            throw failure(failed);
+        }
+    }
+
+    /** Walks up to the first name that has an SOA record. A referral on the way shows a delegation. */
+    private String findZone(String name) throws IOException, ZoneException {
+        Optional<String> referred = Optional.empty();
+        List<String> candidates = new ArrayList<>(CloudflareZone.above(name));
+        candidates.add(name.substring(name.lastIndexOf('.') + 1));
+        for (String candidate : candidates) {
+            WireMessage.Answer answer = server.query(candidate, WireRecord.SOA, key());
+            boolean apex = answer.authoritative()
+                    && answer.answers().stream()
+                            .anyMatch(record -> record.type() == WireRecord.SOA
+                                    && record.name().equals(candidate));
+            if (apex && referred.isPresent()) {
+                throw ZoneException.foreign(referred.get() + " is delegated to other name servers");
+            } else if (apex || candidate.equals(settings.zone())) {
+                return candidate;
+            } else if (!answer.authoritative()) {
+                referred = Optional.of(candidate);
+            }
+        }
+        throw ZoneException.foreign("name server " + settings.server() + " has no zone for " + name);
+    }
+
+    @Override
+    public void add(Text text) throws ZoneException {
+        try {
+            UpdatedZone zone = open(text.name());
+            new WildcardAliases(zone).add(text);
+            // Require that the name is no CNAME. The server would otherwise ignore the record and still report success.
+            if (!zone.update(
+                    List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
+                    List.of(WireRecord.text(text.name(), text.value(), TTL)))) {
+                throw new IOException(
+                        text.name()
+                                + " is a CNAME, expected none; lego follows one (docs/certificates.md#wildcards-at-any-dns-provider)");
+            }
+        } catch (IOException failed) {
+            throw failure(failed);
+        }
+    }
+
+    @Override
+    public void remove(Text text) throws ZoneException {
+        try {
+            UpdatedZone zone = open(text.name());
+            zone.update(
+                    List.of(),
+                    List.of(WireRecord.text(text.name(), text.value(), 0).removed()));
+            new WildcardAliases(zone).remove(text);
+        } catch (IOException failed) {
+            throw failure(failed);
+        }
+    }
+
+    private ZoneException failure(IOException cause) {
+        return ZoneException.because("name server " + settings.server() + ": " + cause.getMessage());
+    }
+
+    @Override
+    public List<String> nameServers(String name) {
+        try {
+            UpdatedZone zone = open(name);
+            List<String> all = new ArrayList<>();
+            for (WireRecord record : zone.ask(zone.zone(), WireRecord.NS)) {
+                String host = record.text();
+                all.add(
+                        host.endsWith("." + zone.zone()) || host.endsWith("." + settings.zone())
+                                ? address(zone, host)
+                                : host);
+            }
+            return all;
+        } catch (IOException | ZoneException unknown) {
+            return List.of();
+        }
+    }
+
+    /** Resolves a name server inside the zone by asking the zone's own primary, which has the current address. */
+    private static String address(UpdatedZone zone, String host) throws IOException {
+        List<WireRecord> found = zone.ask(host, WireRecord.A);
+        return found.isEmpty()
+                ? host
+                : InetAddress.getByAddress(found.getFirst().data().array()).getHostAddress();
+    }
+
+    private UpdatedZone open(String name) throws IOException, ZoneException {
+        return new UpdatedZone(server, zoneOf(name), key());
+    }
+
+    private Optional<TsigKey> key() throws IOException {
+        return settings.keyFile().isPresent()
+                ? Optional.of(TsigKey.read(settings.keyFile().get()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.apply.haproxy.desired;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
+
+/** Finds the {@link HaproxyCheckTiming} of a server. HAProxy's statistics have its {@code fall}, and only the file has its interval. Pure. */
+public final class HaproxyCheckTimings {
+    public static final HaproxyCheckTimings NONE = new HaproxyCheckTimings(UserFiles.NONE);
+
+    private static final int DEFAULT_FALL = 3;
+
+    private final Map<String, Map<String, Written>> backends = new HashMap<>();
+    private final UserFiles files;
+
+    private record Written(Optional<Duration> interval, boolean fall) {}
+
+    public HaproxyCheckTimings(UserFiles files) {
+        this.files = files;
+        files.backends().forEach((backend, section) -> {
+            if (!section.conditional()) {
+                backends.put(
+                        backend,
+                        section.servers().stream()
+                                .collect(Collectors.toMap(
+                                        ConfiguredServers.Line::name,
+                                        line -> written(line.words()),
+                                        (first, _) -> first)));
+            }
+        });
+    }
+
+    private static Written written(List<String> options) {
+        int at = options.lastIndexOf(options.contains("fastinter") ? "fastinter" : "inter");
+        Optional<Duration> interval = at < 0
+                ? Optional.of(HaproxyCheckTiming.DEFAULT_INTERVAL)
+                : options.stream()
+                        .skip(at + 1L)
+                        .findFirst()
+                        .flatMap(time -> DurationText.parse(time.matches("[0-9]+") ? time + "ms" : time));
+        // With "observe", clients' errors count towards the fall too, so its time is unknown.
+        return new Written(interval.filter(_ -> !options.contains("observe")), options.contains("fall"));
+    }
+
+    /** Returns the server's check; empty if it has none, or if the user has not written its backend. */
+    public Optional<HaproxyCheckTiming> of(ServerRef server, ActualState actual) {
+        ProxyStats row = actual.serverStats().get(server);
+        if (row == null || row.fall() == 0 || !files.has(server.backend())) {
+            return Optional.empty();
+        }
+        Written written = line(backends.getOrDefault(server.backend(), Map.of()), server.server());
+        boolean deliberate =
+                (written.fall() || row.fall() != DEFAULT_FALL) && ProxyChecks.asks(ProxyChecks.result(row));
+        return Optional.of(new HaproxyCheckTiming(row.fall(), written.interval(), deliberate));
+    }
+
+    /** The slots of a {@code server-template} have its name and a number. */
+    private static Written line(Map<String, Written> lines, String server) {
+        Written own = lines.get(server);
+        return own != null
+                ? own
+                : lines.getOrDefault(server.replaceFirst("[0-9]+$", ""), new Written(Optional.empty(), false));
+    }
+
+    public UserFiles files() {
+        return files;
+    }
+}

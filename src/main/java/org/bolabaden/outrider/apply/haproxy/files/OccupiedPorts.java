@@ -1,0 +1,146 @@
+package org.bolabaden.outrider.apply.haproxy.files;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.model.HaproxyModel;
+import org.bolabaden.outrider.apply.render.model.ServiceModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.process.SocketOwners;
+
+/**
+ * Leaves out the ports of tcp services that another program on this machine holds, so that one blocked service does not
+ * keep the others from being served. A port at which a program has listened stays out until a forced
+ * rendering, since that program may only be restarting. The note in the rendered file remembers it. Not thread-safe.
+ */
+final class OccupiedPorts {
+    private static final String TEMPLATE = "builtin:haproxy-tcp";
+    private static final String KEPT = "another program holds it";
+    private static final String IN_USE = "it is in use at the moment";
+
+    private final HaproxyNetwork network;
+    private final EventSink events;
+    // The ports that other programs hold, by service.
+    private volatile Map<String, Integer> heldPorts = Map.of();
+
+    OccupiedPorts(HaproxyNetwork network, EventSink events) {
+        this.network = network;
+        this.events = events;
+    }
+
+    TemplateModel leftOut(TemplateModel model, PreviousOutput earlier) {
+        if (!earlier.input().equals(TEMPLATE)) {
+            return model;
+        }
+        Set<BindAddress> haproxyBinds =
+                Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
+        Set<String> notes = earlier.force() ? Set.of() : notes(earlier);
+        BindProbes trials = new BindProbes();
+        Map<String, String> held = new TreeMap<>();
+        for (ServiceModel service : model.tcp()) {
+            if (!service.notBound().isEmpty()) {
+                continue;
+            }
+            if (notes.contains("# Port " + service.port() + " is not bound: " + KEPT + ".")) {
+                held.put(service.name(), KEPT);
+            } else if (isHeld(service, model.haproxy(), haproxyBinds, trials)) {
+                held.put(service.name(), hasListener(service.port()) ? KEPT : IN_USE);
+            }
+        }
+        boolean ours = network.isOurs();
+        if (!ours && !held.isEmpty() && !HaproxyNetwork.listensHere(haproxyBinds)) {
+            held.clear();
+        }
+        tell(model, held);
+        TemplateModel bound = held.isEmpty() ? model : TemplateModel.notBinding(model, held);
+        return !ours || canBindHop(model, haproxyBinds, trials) ? bound : TemplateModel.withoutHop(bound);
+    }
+
+    /**
+     * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
+     * the hop by headers.
+     */
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, BindProbes trials) {
+        String wanted = model.hop().bind().isEmpty()
+                ? model.maintenance().bind()
+                : model.hop().bind();
+        return wanted.isEmpty()
+                || BindAddress.parse("bind " + wanted).stream()
+                        .allMatch(bind -> haproxyBinds.contains(bind)
+                                || trials.fault(bind).isEmpty());
+    }
+
+    private static boolean isHeld(
+            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, BindProbes trials) {
+        return haproxy.tcpBinds(service.port()).stream()
+                .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
+                .map(bind -> trials.fault(bind, haproxyBinds))
+                .flatMap(Optional::stream)
+                .anyMatch(fault -> fault.startsWith(BindProbes.HELD));
+    }
+
+    private static Set<String> notes(PreviousOutput earlier) {
+        return earlier
+                .file()
+                .or(() -> earlier.kept().get().stream().findFirst())
+                .filter(text -> text.contains(KEPT))
+                .stream()
+                .flatMap(String::lines)
+                .filter(line -> line.contains(KEPT))
+                .collect(Collectors.toSet());
+    }
+
+    /** An outgoing connection can have the port too, and does not come back to it. */
+    private static boolean hasListener(int port) {
+        try {
+            return SocketOwners.read(port).isListening();
+        } catch (IOException untold) {
+            return true;
+        }
+    }
+
+    private void tell(TemplateModel model, Map<String, String> held) {
+        Map<String, Integer> ports = new TreeMap<>();
+        model.tcp().stream()
+                .filter(service -> held.containsKey(service.name()))
+                .forEach(service -> ports.put(service.name(), service.port()));
+        ports.forEach((service, port) -> {
+            if (!heldPorts.containsKey(service)) {
+                events.emit(
+                        Event.warn("port_not_bound")
+                                .service(service)
+                                .reason(
+                                        why(port)
+                                                + "; stop that and run 'outrider render --force', or give the service another port; the other services are served"));
+            }
+        });
+        heldPorts = ports;
+    }
+
+    private static String why(int port) {
+        return "port " + port + " is in use by another program on this node";
+    }
+
+    /** A cause for each service that the last rendering left out. Any thread may ask. */
+    List<Cause> causes(Instant now) {
+        return heldPorts.entrySet().stream()
+                .map(held -> Cause.ofService(
+                        CauseKind.HELD_PORT,
+                        held.getKey(),
+                        held.getKey() + " is not served on this node",
+                        why(held.getValue()) + ", and is kept for it while it is stopped",
+                        "Stop that program and run 'outrider render --force', or give the service another port.",
+                        now))
+                .toList();
+    }
+}

@@ -1,0 +1,200 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+
+/**
+ * Holds hand-written servers down in a way that ends with Outrider, even after {@code kill -9}.
+ *
+ * <p>Maintenance and a paused check last until a command ends them. {@code health down} does not: it sets the count of
+ * passed checks to zero, and HAProxy's running check brings the server back after {@code rise} passes. So the command
+ * is repeated about four times a second, which is sooner than two checks can pass.
+ *
+ * <p>That cannot hold a server with {@code rise 1}, or one that tracks another. In an ordinary pool such a server then
+ * gets at most the sessions that HAProxy alone would give it. Beside a primary it must get none, so it is drained for
+ * as long as HAProxy has it up.
+ *
+ * <p>No check ends such a drain, a weight of 0, or the hold of a server without a check. {@link #handBack()} has the
+ * commands for these, which an orderly stop sends, and the {@link DeadMansSwitch} after a kill. Confined to the
+ * applier's thread.
+ */
+final class ForcedDownServers {
+    private static final long SHORTEST_GAP = Duration.ofMillis(100).toNanos();
+    // After a longer gap, a server that has come up shows that we were late, and not that its check is too quick.
+    private static final long USUAL_GAP = Duration.ofMillis(400).toNanos();
+
+    private final Set<ServerRef> tracking = new HashSet<>();
+    private final Set<ServerRef> quick = new HashSet<>();
+    private final Set<ServerRef> besidePrimary = new HashSet<>();
+    private final List<Command> renewal = new ArrayList<>();
+    private final List<Command> handBack = new ArrayList<>();
+    private final Map<ServerRef, Long> foundUpAt = new HashMap<>();
+    private long renewedAt;
+
+    /** Works out which servers are held, after the plan's commands have been sent. */
+    void follow(DesiredState desired, ActualState actual, OwnServerChanges changes, ProxyChecks checks, long now) {
+        if (renewal.isEmpty()) {
+            renewedAt = now;
+        }
+        besidePrimary.clear();
+        renewal.clear();
+        handBack.clear();
+        for (DesiredState.Pool pool : desired.pools()) {
+            if (pool.handWritten()) {
+                pool.servers()
+                        .forEach(server -> actual.server(server.ref()).ifPresent(state -> {
+                            if (!pool.exclusive() && failsHaproxysCheck(server, state, actual, checks)) {
+                                // A further hold would only make the count of its rise begin later.
+                                changes.setDown(state.ref(), false);
+                            }
+                            follow(server, state, pool.exclusive(), changes);
+                        }));
+            }
+        }
+    }
+
+    private static boolean failsHaproxysCheck(
+            DesiredState.Server server, ServerState now, ActualState actual, ProxyChecks checks) {
+        ProxyStats row = actual.serverStats().get(now.ref());
+        return row != null
+                && ProxyChecks.failed(row)
+                && UserServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
+    }
+
+    private void follow(DesiredState.Server server, ServerState now, boolean exclusive, OwnServerChanges changes) {
+        ServerRef ref = server.ref();
+        OwnChange change = changes.of(ref);
+        boolean out = server.admin() == Admin.MAINT;
+        if (server.ready()) {
+            // A dead last server is left to HAProxy's check. In a rendered file, ours may still bring it back.
+            changes.setDown(
+                    ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());
+        } else if (out && exclusive && change.admin() == Admin.DRAIN) {
+            handBack.add(new Command.SetState(ref, Admin.READY));
+        } else if (server.handling().leftToHaproxy() && now.checkConfigured()) {
+            changes.setDown(ref, false);
+        } else if (change.down()) {
+            if (out && (now.checkEnabled() || now.agentEnabled())) {
+                renewal.add(new Command.HealthDown(ref));
+            }
+            if (exclusive) {
+                besidePrimary.add(ref);
+            }
+        }
+        if (changes.isRendered(ref)) {
+            return;
+        }
+        if (changes.of(ref).down() && !now.checkEnabled()) {
+            handBack.add(new Command.HealthUp(ref));
+        }
+        if (change.weight().equals(Optional.of(0)) && now.weight() == 0) {
+            handBack.add(new Command.SetFullWeight(ref, true));
+        }
+    }
+
+    boolean any() {
+        return !renewal.isEmpty() || !handBack.isEmpty() || !besidePrimary.isEmpty();
+    }
+
+    boolean isDue(long now) {
+        return !renewal.isEmpty() && now - renewedAt >= SHORTEST_GAP;
+    }
+
+    /** Returns the backends that have to be read before a renewal, since it would hide that a server has come up. */
+    Set<String> watched() {
+        return besidePrimary.stream().map(ServerRef::backend).collect(Collectors.toSet());
+    }
+
+    /** Returns true if a held server has come up beside a primary, and notes the checks that are too quick. */
+    boolean cameUp(List<ServerState> read, long now) {
+        List<ServerRef> up = read.stream()
+                .filter(server -> server.serving() && besidePrimary.contains(server.ref()))
+                .map(ServerState::ref)
+                .toList();
+        for (ServerRef server : up) {
+            // The comparison that follows holds it down in place of a renewal, so its next gap begins now.
+            long heldAt = foundUpAt.getOrDefault(server, renewedAt);
+            foundUpAt.put(server, now);
+            if (now - heldAt <= USUAL_GAP) {
+                quick.add(server);
+            }
+        }
+        return !up.isEmpty();
+    }
+
+    /** Returns the commands that hold the servers down a little longer. */
+    List<Command> renew(long now) {
+        renewedAt = now;
+        foundUpAt.clear();
+        return List.copyOf(renewal);
+    }
+
+    /** Returns the commands that end the holds which would outlast Outrider. */
+    List<Command> handBack() {
+        return List.copyOf(handBack);
+    }
+
+    /**
+     * Returns the commands that would end the holds which these commands begin, where no check would. A pool with a primary is left
+     * out, because a failover must not wait.
+     */
+    static List<Command> handBackOf(
+            List<Command> todo, DesiredState desired, ActualState actual, OwnServerChanges changes) {
+        Set<ServerRef> users = desired.pools().stream()
+                .filter(pool -> pool.handWritten() && !pool.exclusive())
+                .flatMap(pool -> pool.servers().stream())
+                .map(DesiredState.Server::ref)
+                .filter(ref -> !changes.isRendered(ref))
+                .collect(Collectors.toSet());
+        return todo.stream()
+                .filter(command -> users.contains(command.server()))
+                .flatMap(command -> actual.server(command.server()).flatMap(now -> ending(command, now)).stream())
+                .toList();
+    }
+
+    private static Optional<Command> ending(Command command, ServerState now) {
+        return switch (command) {
+            case Command.HealthDown _ when !now.checkEnabled() -> Optional.of(new Command.HealthUp(now.ref()));
+            case Command.SetWeight set
+            when set.weight().value() == 0 -> Optional.of(new Command.SetFullWeight(now.ref(), true));
+            case Command.SetFullWeight set when !set.full() -> Optional.of(new Command.SetFullWeight(now.ref(), true));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Notes that HAProxy refuses to set the server's health, because the server tracks another. */
+    void tracks(ServerRef server) {
+        tracking.add(server);
+    }
+
+    boolean isFutile(Command command) {
+        return (command instanceof Command.HealthDown || command instanceof Command.HealthUp)
+                && tracking.contains(command.server());
+    }
+
+    boolean cannotHold(ServerRef server) {
+        return tracking.contains(server) || quick.contains(server);
+    }
+
+    /** Forgets what was learnt, since a new worker may have other checks. */
+    void forget() {
+        tracking.clear();
+        quick.clear();
+    }
+}

@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.apply.render.engine;
+
+import io.quarkus.qute.EvalContext;
+import io.quarkus.qute.Expression;
+import io.quarkus.qute.ValueResolver;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Refuses a call such as {@code name.repeat(100000000)} before it is made. Catching the error would be too late, because the process
+ * ends when its heap is full.
+ *
+ * @param methods makes the calls that are within the limit
+ */
+record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderBudget budget) implements ValueResolver {
+    private static final Set<String> GROWING = Set.of("repeat", "indent", "concat", "replace", "replaceAll");
+
+    @Override
+    public boolean appliesTo(EvalContext call) {
+        return call.getBase() instanceof String
+                && GROWING.contains(call.getName())
+                && !call.getParams().isEmpty()
+                && methods.appliesTo(call);
+    }
+
+    @Override
+    public CompletionStage<Object> resolve(EvalContext call) {
+        Expression last = call.getParams().getLast();
+        Object argument = RenderBudget.now(call.evaluate(last));
+        long size = argument instanceof Number count
+                ? count.intValue()
+                : String.valueOf(argument).length();
+        long length = call.getBase().toString().length();
+        if ((call.getName().equals("concat") ? length + size : length * size) > limits.bytes()) {
+            throw new RunawayException(
+                    last.getOrigin(),
+                    call.getName() + " needs more memory than there is, expected a text of at most " + limits.size());
+        }
+        CompletionStage<Object> result = methods.resolve(call);
+        budget.make(last.getOrigin(), String.valueOf(RenderBudget.now(result)).length());
+        return result;
+    }
+}

@@ -1,0 +1,116 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.cli.client.SidecarClient;
+import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
+import org.bolabaden.outrider.report.api.json.ServiceJson;
+
+/**
+ * Waits until the new container of a redeployment answers: the sidecar's checks pass, so does Docker's health check
+ * if the container has one, and its page works.
+ */
+record ReadinessWait(SidecarClient sidecar, RedeployTarget target, ReplacedContainers containers, SmokeCheck page) {
+    private static final Duration POLL = Duration.ofMillis(250);
+    /** Two checks must pass, because the first may have reached the old container while it was stopping. */
+    private static final int PROOFS = 2;
+
+    /** Waits for the new container. Returns empty once it is healthy, or the time waited if the limit ran out first. */
+    Optional<Duration> failsAfter(WaitLimit limit) throws InterruptedException {
+        Instant begin = Instant.now();
+        long start = System.nanoTime();
+        Duration waited = Duration.ZERO;
+        Map<String, Set<Instant>> passed = new TreeMap<>();
+        for (WaitLimit left = limit; !left.isOver(); ) {
+            Optional<UnreadyContainer> unready = containers.unready();
+            boolean checked = passes(passed, begin);
+            if (unready.isEmpty() && page.passes() && checked && page.passesNow()) {
+                return Optional.empty();
+            }
+            Thread.sleep(POLL);
+            Duration turn = Duration.ofNanos(System.nanoTime() - start).minus(waited);
+            waited = waited.plus(turn);
+            left = left.after(turn, unready.filter(UnreadyContainer::starting).isPresent());
+        }
+        return Optional.of(waited.compareTo(limit.total()) < 0 ? waited : limit.total());
+    }
+
+    /**
+     * Records the checks that each backend has passed in a row, and returns whether all backends have passed enough.
+     */
+    private boolean passes(Map<String, Set<Instant>> passed, Instant begin) {
+        List<ServiceJson.Backend> present = now();
+        for (ServiceJson.Backend backend : present) {
+            Set<Instant> proofs = passed.computeIfAbsent(RedeployTarget.id(backend), first -> new HashSet<>());
+            backend.lastCheck().filter(check -> check.at().isAfter(begin)).ifPresent(check -> {
+                if (!check.passed()) {
+                    proofs.clear();
+                } else if (backend.up()) {
+                    proofs.add(check.at());
+                }
+            });
+        }
+        // A container that publishes another port is another backend, so they are counted and not compared.
+        List<ServiceJson.Backend> proven = present.stream()
+                .filter(backend -> passed.getOrDefault(RedeployTarget.id(backend), Set.of())
+                                .size()
+                        >= PROOFS)
+                .toList();
+        return target.services().stream()
+                .allMatch(service -> count(proven, service) >= Math.max(1, count(target.backends(), service)));
+    }
+
+    private static long count(List<ServiceJson.Backend> backends, ServiceJson.Service service) {
+        return backends.stream()
+                .filter(backend -> backend.service().equals(service.name()))
+                .count();
+    }
+
+    /**
+     * Returns the target's local backends as they are now. A backend whose labels are gone is missing, and the list is
+     * empty while the sidecar restarts.
+     */
+    private List<ServiceJson.Backend> now() {
+        Set<String> services =
+                target.services().stream().map(ServiceJson.Service::name).collect(Collectors.toSet());
+        try {
+            return sidecar.list("/api/v1/services", ServiceJson.Service.class).stream()
+                    .filter(service -> services.contains(service.name()))
+                    .flatMap(service -> service.backends().stream())
+                    .filter(ServiceJson.Backend::local)
+                    .toList();
+        } catch (IOException silent) {
+            return List.of();
+        }
+    }
+
+    /** Returns why the new container is not healthy, according to Docker or to the last checks. */
+    String trouble() {
+        return containers
+                .unready()
+                .map(UnreadyContainer::toString)
+                .or(page::fault)
+                .orElseGet(this::failedChecks);
+    }
+
+    private String failedChecks() {
+        List<ServiceJson.Backend> backends = now();
+        String faults = backends.stream()
+                .flatMap(backend -> backend.lastCheck().stream())
+                .flatMap(check -> check.reason().stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (backends.isEmpty()) {
+            return "its container has exited, or lacks its labels; read 'docker compose logs'";
+        }
+        return faults.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : faults;
+    }
+}

@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.advice.AccessAdvice;
+import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.support.secret.Permissions;
+import org.bolabaden.outrider.support.secret.UntrustedWriters;
+
+/**
+ * Checks this machine for files, sockets and listeners that are open to too many users. {@link AccessAdvice} has the
+ * rules.
+ */
+final class PermissionAudit {
+    private PermissionAudit() {}
+
+    /**
+     * Returns one warning for each finding.
+     *
+     * @param where the directory or file being checked; a single file may lie anywhere, so only sockets are checked for
+     *     it
+     */
+    static List<String> lines(Path where, ConfigurationDirectory files, NodeSettings settings, Registry registry)
+            throws ConfigurationException {
+        List<String> lines = new ArrayList<>();
+        if (Files.isDirectory(where)) {
+            Set<Integer> trusted = groups(settings.stateDir());
+            Set<Path> read = new TreeSet<>(files.watched());
+            read.removeIf(Files::notExists);
+            read.add(where);
+            lines.addAll(
+                    AccessAdvice.of(settings, registry, files.distribution().orElse(DistributionSettings.NONE)));
+            lines.addAll(AccessAdvice.ofFiles(settings, registry, read, path -> writers(path, trusted)));
+        }
+        lines.addAll(AccessAdvice.ofSockets(
+                settings,
+                socket -> UntrustedWriters.isForEverybody(Permissions.of(socket), Permissions.above(socket))));
+        return lines;
+    }
+
+    private static Optional<UntrustedWriters> writers(Path path, Set<Integer> trusted) {
+        return UntrustedWriters.of(Permissions.of(path), Permissions.above(path), trusted);
+    }
+
+    /**
+     * Returns the trusted groups: Outrider's, which owns the state directory, and that of the user who runs the
+     * command.
+     */
+    private static Set<Integer> groups(Path state) {
+        Set<Integer> groups = new HashSet<>();
+        for (Path of : List.of(state, Path.of("/proc/self"))) {
+            try {
+                if (Files.getAttribute(of, "unix:gid") instanceof Integer group) {
+                    groups.add(group);
+                }
+            } catch (IOException | UnsupportedOperationException unknown) {
+                // A group that cannot be determined is not trusted.
+            }
+        }
+        return groups;
+    }
+}

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.config.registry.yaml;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.support.observe.PrintableText;
+
+/** Collects the mistakes of one load, so that a user sees all of them at once. It is not thread-safe. */
+public final class ErrorCollector {
+    // The number of errors is limited: no user reads more, and a hostile file must not fill the memory.
+    private static final int MAX = 500;
+    private static final int LONGEST_MESSAGE = 600;
+
+    private final List<ConfigurationError> errors = new ArrayList<>();
+
+    public void add(SourcePosition place, String message) {
+        if (errors.size() > MAX) {
+            return;
+        }
+        String text =
+                errors.size() == MAX ? "too many errors, the rest is not shown" : oneLine(DecodeContext.shown(message));
+        errors.add(new ConfigurationError(place.file(), place.line(), place.column(), text));
+    }
+
+    public void add(Located<?> at, String message) {
+        add(at.place(), at.path() + ": " + message);
+    }
+
+    public void addAll(ErrorCollector others) {
+        others.errors.forEach(
+                error -> add(new SourcePosition(error.file(), error.line(), error.column()), error.message()));
+    }
+
+    public boolean none() {
+        return errors.isEmpty();
+    }
+
+    public List<ConfigurationError> sorted() {
+        return errors.stream().distinct().sorted().toList();
+    }
+
+    public void throwIfAny() throws ConfigurationException {
+        if (!none()) {
+            throw new ConfigurationException(sorted());
+        }
+    }
+
+    private static String oneLine(String message) {
+        String visible = PrintableText.text(message);
+        return visible.length() <= LONGEST_MESSAGE ? visible : PrintableText.beginning(visible, LONGEST_MESSAGE) + "…";
+    }
+}

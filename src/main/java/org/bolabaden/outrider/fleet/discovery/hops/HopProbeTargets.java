@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
+import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Says what this node has to test and to watch of its hops. Pure. */
+record HopProbeTargets(HopChoices choices) {
+    /** Describes the other nodes for the {@link LinkWatch}. */
+    Map<NodeName, LinkWatch.Other> linked() {
+        Map<NodeName, LinkWatch.Other> others = new TreeMap<>();
+        choices.offers()
+                .forEach((node, nodeOffers) -> choices.resolved(Endpoint.of(nodeOffers.edge()))
+                        .ifPresent(edge -> others.put(
+                                node,
+                                new LinkWatch.Other(
+                                        edge,
+                                        nodeOffers.facts().map(EdgeFacts::links),
+                                        choices.known()
+                                                .through()
+                                                .contains(new NodeEntryPoint(node, EdgeScheme.HTTPS))))));
+        others.remove(choices.self());
+        return others;
+    }
+
+    /**
+     * Returns the entry points that this node has to test. A node without a direct link is left out, so
+     * that it is tested anew as soon as the link is back.
+     */
+    Map<NodeEntryPoint, EntryPointProbes.Request> ownerQuestions() {
+        Map<NodeEntryPoint, EntryPointProbes.Request> questions = new TreeMap<>();
+        Stream.concat(choices.entryPoints(), new OwnHop(choices).entryPoints())
+                .filter(entryPoint -> !isMissing(entryPoint.node()))
+                .forEach(entryPoint -> choices.address(entryPoint)
+                        .ifPresent(address -> questions.put(
+                                entryPoint,
+                                new EntryPointProbes.Request(
+                                        address,
+                                        choices.offersOf(entryPoint)
+                                                .facts()
+                                                .filter(EdgeFacts::provable)
+                                                .map(facts ->
+                                                        facts.entryPoints().get(entryPoint.scheme()))
+                                                .map(Object::toString),
+                                        choices.areSetUpForProxy(entryPoint),
+                                        choices.offersOf(entryPoint)
+                                                .facts()
+                                                .filter(EdgeFacts::quiet)
+                                                .isPresent()))));
+        return questions;
+    }
+
+    private boolean isMissing(NodeName node) {
+        return choices.detour(node).isPresent()
+                && choices.own()
+                        .filter(nodeOffers -> nodeOffers.links().unreached().contains(node))
+                        .isPresent();
+    }
+
+    /**
+     * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
+     * PROXY header according to {@code results}, each with its host names.
+     */
+    ListenerProbes.Request listenerQuestion(Endpoint bind, Map<NodeEntryPoint, HopProbeResult> results) {
+        Map<NodeEntryPoint, List<String>> hosts = new TreeMap<>();
+        choices.entryPoints()
+                .filter(entryPoint -> choices.wantsProxy(entryPoint)
+                        && Optional.ofNullable(results.get(choices.entered(entryPoint)))
+                                .filter(HopProbeResult::carries)
+                                .isPresent())
+                .forEach(entryPoint -> hosts.put(
+                        entryPoint,
+                        choices.offersOf(entryPoint).routes().stream()
+                                .filter(route -> route.gone().isEmpty()
+                                        && route.variant(entryPoint.scheme()).isPresent())
+                                // A pattern is the likeliest to lack its certificate, and only the first names are
+                                // tried.
+                                .sorted(Comparator.comparing(
+                                        route -> route.host().isPattern()))
+                                .map(OfferedRoute::askedName)
+                                .distinct()
+                                .toList()));
+        if (!hosts.isEmpty()) {
+            new OwnHop(choices).forWebSockets().filter(choices::takesProxy).forEach(own -> hosts.put(own, List.of()));
+        }
+        List<Endpoint> ownEdges = choices.own().map(nodeOffers -> Endpoint.of(nodeOffers.edge())).stream()
+                .flatMap(edge -> Stream.concat(
+                        choices.resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
+                .toList();
+        return new ListenerProbes.Request(bind, choices.known().key(), ownEdges, hosts);
+    }
+}

@@ -1,0 +1,163 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.links.NodeNames;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.health.budget.EdgeBudgets;
+import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/**
+ * Tests this node's connections to the other nodes, and saves the results as {@link KnownHops}. It has its own thread,
+ * because a test may wait for a dead node.
+ */
+final class HopProber implements AutoCloseable {
+    private static final Duration PACE = Duration.ofSeconds(1);
+    // The worker counts as stuck if one round takes longer. Testing a node or resolving a name may take seconds each.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final int KEY_BYTES = 16;
+
+    private final Supplier<Configuration> files;
+    private final Supplier<Map<NodeName, NodeOffers>> offers;
+    private final Runnable changed;
+    private final HopsFile disk;
+    private final StateWriter stateWriter;
+    private final Worker worker;
+    private volatile KnownHops known;
+
+    // The fields below are used only by the worker's thread.
+    private final String key;
+    private final NodeNames names;
+    private final EdgeBudgets budgets;
+    private final EntryPointProbes owners;
+    // These two take a time that grows with the square of the number of nodes.
+    private final LastResult<Set<String>> hosts = new LastResult<>();
+    private final LastResult<Requests> questions = new LastResult<>();
+    private ListenerProbes listener;
+
+    private record Requests(HopProbeTargets all, Map<NodeEntryPoint, EntryPointProbes.Request> ofOwners) {}
+
+    /**
+     * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
+     *
+     * @param offers supplies the last offers of each node, including this one
+     * @param renderedKey the key that the proxies use now, which is kept if none was saved
+     * @param changed is run on the testing thread when the results have changed
+     */
+    HopProber(
+            Supplier<Configuration> files,
+            Supplier<Map<NodeName, NodeOffers>> offers,
+            Path stateDirectory,
+            Optional<String> renderedKey,
+            EdgeWatcher edges,
+            Runnable changed,
+            EventSink events) {
+        this.files = files;
+        this.offers = offers;
+        this.changed = changed;
+        this.disk = HopsFile.in(stateDirectory);
+        this.stateWriter =
+                new StateWriter(events, "after a restart, the hops to the other nodes would have to be tested anew");
+        this.known = disk.read();
+        this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();
+        this.names = new NodeNames(known.resolved());
+        this.owners = new EntryPointProbes(known.results(), edges);
+        this.budgets = edges.budgets();
+        this.listener = new ListenerProbes(known.through(), budgets);
+        this.worker = new Worker(
+                "discovery-hops",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+    }
+
+    private static String newKey() {
+        byte[] random = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    KnownHops known() {
+        return known;
+    }
+
+    Worker worker() {
+        return worker;
+    }
+
+    private Duration turn() {
+        Configuration now = files.get();
+        Optional<DiscoverySettings> wanted = now.settings().discovery();
+        if (wanted.isEmpty()) {
+            return PACE;
+        }
+        Map<NodeName, NodeOffers> offersByNode = offers.get();
+        Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
+                List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
+        publish(new KnownHops(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
+        Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
+            HopProbeTargets all =
+                    new HopProbeTargets(HopChoices.of(now.settings(), now.registry(), offersByNode, known));
+            return new Requests(all, all.ownerQuestions());
+        });
+        Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());
+        Endpoint bind = wanted.get().hopBind();
+        if (!bind.toString().equals(known.listener())) {
+            listener = new ListenerProbes(Set.of(), budgets);
+        }
+        listener.run(asked.all().listenerQuestion(bind, results));
+        publish(new KnownHops(key, resolved, results, bind.toString(), listener.through(), listener.faults()));
+        // An event tells of a HAProxy that has ended, if its socket is known.
+        if (owners.allPass()
+                && listener.answers()
+                && (known.through().isEmpty()
+                        || now.settings().haproxy().socket().isPresent())) {
+            worker.mayRest(Collections.min(List.of(owners.pause(), listener.pause())));
+        }
+        return Collections.min(List.of(Cadence.pause(PACE), owners.pause(), listener.pause()));
+    }
+
+    private void publish(KnownHops next) {
+        boolean other = !next.equals(known);
+        known = next;
+        if (other) {
+            changed.run();
+        }
+        if (other || stateWriter.isBehind()) {
+            stateWriter.write(() -> disk.write(next));
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

@@ -1,0 +1,179 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * An entry point of this node at which connections can be passed through, in either direction. Pure.
+ *
+ * @param port by which the nodes pair their entry points, as in {@link SniName}
+ * @param tcp its working TCP routers
+ * @param https its working HTTP routers with TLS
+ */
+record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Router> https) {
+
+    /** Returns this node's entry points that can pass connections through, by port. */
+    static Map<Integer, PassthroughEntryPoint> all(TraefikConfig config, Optional<String> visitors) {
+        Map<Integer, PassthroughEntryPoint> all = new TreeMap<>();
+        config.entryPoints().values().stream()
+                .filter(one -> !one.udp() && whyUnpaired(one, config, visitors).isEmpty())
+                .map(one -> new PassthroughEntryPoint(
+                        visitors.equals(Optional.of(one.name())) ? SniName.VISITORS : one.port(),
+                        one,
+                        working(config.tcp(), one).toList(),
+                        working(config.http(), one)
+                                .filter(router -> router.tlsOptions().isPresent())
+                                .toList()))
+                .forEach(one -> all.put(one.port(), one));
+        return all;
+    }
+
+    /**
+     * Returns why connections cannot be passed through at this entry point; empty if they can. Nodes match their entry
+     * points by port, so it needs a port of its own and must not be bound to the loopback.
+     */
+    static Optional<String> whyUnpaired(EntryPoint one, TraefikConfig config, Optional<String> visitors) {
+        if (visitors.equals(Optional.of(one.name()))) {
+            return Optional.empty();
+        }
+        if (isBoundTo(one, List.of("127.0.0.0/8", "::1/128")) || one.host().equals("localhost")) {
+            return Optional.of("it listens at " + one.name() + ", which is bound to the loopback");
+        }
+        boolean taken = one.port() == SniName.VISITORS
+                || one.port() == 0
+                || config.entryPoints().values().stream()
+                        .anyMatch(other -> !other.udp() && other.port() == one.port() && !other.equals(one));
+        if (!taken) {
+            return Optional.empty();
+        }
+        return Optional.of("it listens at " + one.name() + ", and port " + one.port()
+                + " of this node may lead to another entry point");
+    }
+
+    private static Stream<Router> working(TraefikConfig.Routing routing, EntryPoint at) {
+        return routing.routers().values().stream()
+                .filter(router -> router.enabled() && router.entryPoints().contains(at.name()));
+    }
+
+    private static boolean isBoundTo(EntryPoint one, List<String> ranges) {
+        return HostName.isAddress(one.host()) && AddressRange.areWith(InetAddress.ofLiteral(one.host()), ranges);
+    }
+
+    String name() {
+        return settings.name();
+    }
+
+    /** Returns true if it takes QUIC, whose connections no TCP router gets. */
+    boolean hasHttp3() {
+        return settings.definition().at("http3").exists();
+    }
+
+    boolean isInternal() {
+        return port != SniName.VISITORS && isBoundTo(settings, AddressRange.PRIVATE);
+    }
+
+    /**
+     * Returns true if this entry point has only TCP routers without TLS. A router with TLS would make Traefik wait for
+     * the client's first bytes, so the clients of SSH, SMTP or MySQL would wait for ever.
+     */
+    boolean speaksFirst() {
+        return https.isEmpty()
+                && !tcp.isEmpty()
+                && tcp.stream().allMatch(router -> router.tlsOptions().isEmpty());
+    }
+
+    /** The HTTPS routers that name the host, whatever else their rules say. */
+    List<Router> httpsNaming(String host) {
+        return https.stream()
+                .filter(router -> router.rule().stream()
+                        .flatMap(Rule::matchers)
+                        .anyMatch(matcher -> matcher.name().equals("host")
+                                && matcher.argument().equalsIgnoreCase(host)))
+                .toList();
+    }
+
+    /**
+     * Returns an HTTPS router whose {@code Host} rule matches the host, exactly or (from Traefik 3.7) by a wildcard.
+     * Traefik prefers such a router to every TCP router.
+     */
+    Optional<Router> httpsTaking(String host) {
+        return https.stream()
+                .filter(router -> router.rule().stream()
+                        .flatMap(Rule::matchers)
+                        .anyMatch(matcher -> matcher.name().equals("host") && matcher.mayTake(host)))
+                .findFirst();
+    }
+
+    List<Router> tcpNaming(String host) {
+        return tcp.stream()
+                .filter(router ->
+                        router.tlsOptions().isPresent() && hosts(router).contains(host))
+                .toList();
+    }
+
+    /** Returns the TCP routers that name the host, and those that may take its connections before one of them. */
+    Stream<Router> tcpTaking(String host) {
+        int lowest = tcpNaming(host).stream().mapToInt(Router::priority).min().orElse(Integer.MIN_VALUE);
+        return tcp.stream()
+                .filter(router -> router.tlsOptions().isPresent() && router.priority() >= lowest)
+                .filter(router -> router.rule().map(rule -> rule.mayTake(host)).orElse(true));
+    }
+
+    static Set<String> hosts(Router router) {
+        return router.rule().map(Rule::hosts).orElse(Set.of());
+    }
+
+    /**
+     * Returns the priority of the TCP router that passes connections to another node, whose own router has
+     * {@code priority}. It is as low as this node's other routers allow, so that a container which starts here gets its
+     * name without Outrider.
+     */
+    int standingIn(String host, int priority) {
+        return tcp.stream()
+                .filter(router -> router.priority() < priority
+                        && router.rule().filter(rule -> rule.mayTake(host)).isPresent())
+                .mapToInt(router -> router.priority() + 1)
+                .reduce(1, Math::max);
+    }
+
+    /**
+     * A priority below this node's own TCP routers for the host. It is never 0, which Traefik replaces by the rule's
+     * length.
+     */
+    int belowOwn(String host) {
+        int below = tcpNaming(host).stream()
+                .mapToInt(router -> router.priority() - 1)
+                .reduce(1, Math::min);
+        return below == 0 ? -1 : below;
+    }
+
+    /** Returns the lowest priority of a TCP router that gets the host's connections before every other one. */
+    int aboveTcp(String host) {
+        return tcp.stream()
+                .filter(router ->
+                        router.rule().filter(rule -> rule.mayTake(host)).isPresent())
+                .mapToInt(router -> router.priority() + 1)
+                .reduce(2, Math::max);
+    }
+
+    /** The lowest priority of an HTTP router that gets the host's requests before Outrider's own, and before all up to that priority. */
+    int aboveHttps(String host, int priority) {
+        return https.stream()
+                .filter(router -> router.priority() <= priority)
+                .filter(router ->
+                        router.rule().filter(rule -> rule.mayTake(host)).isPresent())
+                .mapToInt(router -> router.priority() + 1)
+                .reduce(2, Math::max);
+    }
+}

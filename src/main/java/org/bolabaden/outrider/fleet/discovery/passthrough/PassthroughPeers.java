@@ -1,0 +1,99 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * This node's knowledge of the other nodes, as far as passing connections through needs it.
+ *
+ * @param members all other nodes of the fleet, heard or not
+ * @param peers the nodes that were heard
+ * @param refused for each node, including this one, the hosts that it claims but that services.yaml or a node's name
+ *     gives to others
+ * @param addresses the addresses of all nodes
+ * @param former the addresses of removed nodes whose Traefik may still pass connections here
+ */
+public record PassthroughPeers(
+        NodeName self,
+        Set<NodeName> members,
+        Map<NodeName, Peer> peers,
+        Map<NodeName, Set<String>> refused,
+        List<String> addresses,
+        Outages outages,
+        List<String> former,
+        Relays relays) {
+
+    /** Describes a fleet that has removed no node, seen from a node without relays. */
+    public PassthroughPeers(
+            NodeName self,
+            Set<NodeName> members,
+            Map<NodeName, Peer> peers,
+            Map<NodeName, Set<String>> refused,
+            List<String> addresses,
+            Outages outages) {
+        this(self, members, peers, refused, addresses, outages, List.of(), Relays.NONE);
+    }
+
+    /** Returns this fleet with those addresses of removed nodes. */
+    public PassthroughPeers closedTo(Set<String> removed) {
+        return new PassthroughPeers(
+                self,
+                members,
+                peers,
+                refused,
+                addresses,
+                outages,
+                removed.stream().sorted().toList(),
+                relays);
+    }
+
+    /** Returns this fleet as a node with those relays sees it. */
+    public PassthroughPeers with(Relays own) {
+        return new PassthroughPeers(self, members, peers, refused, addresses, outages, former, own);
+    }
+
+    /**
+     * Another node, with the TLS server names that it offers for passing through.
+     *
+     * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
+     * @param httpsHosts the claimed hosts for which it has an HTTPS router, shared or not
+     * @param settings a text that changes with the settings of its entry points for visitors
+     * @param quiet whether its Traefik logs nothing for a test connection
+     */
+    public record Peer(
+            Optional<Endpoint> edge, PassthroughOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {
+        /** Returns the address of its entry point for a name with that {@link SniName#port}. */
+        Optional<Endpoint> entryPoint(int port) {
+            return edge.map(visitors -> port == SniName.VISITORS ? visitors : new Endpoint(visitors.host(), port));
+        }
+    }
+
+    boolean isRefused(NodeName node, SniName name) {
+        return refused.getOrDefault(node, Set.of()).contains(name.host());
+    }
+
+    Map<NodeName, Leases> leases() {
+        Map<NodeName, Leases> all = new TreeMap<>();
+        members.forEach(node -> all.put(node, Leases.NONE));
+        peers.forEach((node, peer) -> all.put(node, peer.offers().leases()));
+        return all;
+    }
+
+    /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
+    Map<SniName, List<Claimant>> claimants() {
+        return peers.entrySet().stream()
+                .flatMap(peer -> peer.getValue().offers().claims().stream()
+                        .filter(claim ->
+                                claim.standing() != NameClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
+                        .map(claim ->
+                                new Claimant(peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
+                .sorted(Claimant.FIRST)
+                .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
+    }
+}

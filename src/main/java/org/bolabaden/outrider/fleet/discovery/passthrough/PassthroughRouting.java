@@ -1,0 +1,157 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
+ *
+ * <p>Routers and offers follow the leases that are on the disk, as {@link Leases} needs to rule out loops. New leases only go into
+ * {@link #toStore}, and count in the decision after they were saved.
+ */
+public final class PassthroughRouting {
+
+    private static final long UNSEEN = -1;
+
+    private final Optional<OwnNames> local;
+    private final Optional<PassthroughPlan> plan;
+    private final Optional<PassthroughPlan.Outcome> outcome;
+    private final PassthroughOffers offers;
+    private final PassthroughFile.Content toStore;
+    private final PassthroughFacts facts;
+    private final List<Relay> relays;
+
+    private PassthroughRouting(
+            Optional<OwnNames> local,
+            List<NameClaim> claims,
+            List<StoppedName> stopped,
+            PassthroughPeers fleet,
+            PassthroughFacts facts,
+            Instant now) {
+        Leases stored = facts.stored().leases();
+        this.local = local;
+        this.facts = facts;
+        this.offers = new PassthroughOffers(claims, stopped, stored);
+        this.plan = local.map(own -> new PassthroughPlan(own, claims, fleet));
+        Optional<PassthroughPlan> acting = facts.purging() ? Optional.empty() : plan;
+        this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
+        this.relays = fleet.relays().all().stream()
+                .map(relay -> new Relay(relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
+                .toList();
+        // Without a directory for Traefik there is no router file, and so no router to wait for.
+        long loaded = local.filter(OwnNames::writesRouters).isPresent()
+                ? facts.loaded().orElse(UNSEEN)
+                : stored.retired();
+        this.toStore = acting.map(known -> new PassthroughFile.Content(
+                        stored.next(known.input(loaded), now), facts.portTests().trusting()))
+                .orElse(facts.stored());
+    }
+
+    /**
+     * Decides from this node's names and those of the fleet.
+     *
+     * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
+     */
+    public static PassthroughRouting decide(
+            Optional<OwnNames> local,
+            PassthroughOffers ranked,
+            PassthroughPeers fleet,
+            PassthroughFacts facts,
+            Instant now) {
+        List<NameClaim> claims = local.map(own -> ranked.dated(own.claims(), NameClaim::since).stream()
+                        .map(claim ->
+                                isDown(claim, own, facts) || fleet.outages().isDrained(fleet.self(), claim.name())
+                                        ? claim.down()
+                                        : claim)
+                        .toList())
+                .orElse(ranked.claims());
+        return new PassthroughRouting(local, claims, ranked.stopped(), fleet, facts, now);
+    }
+
+    private static boolean isDown(NameClaim claim, OwnNames own, PassthroughFacts facts) {
+        List<Endpoint> containers = own.containers(claim.name());
+        return !containers.isEmpty() && facts.down().containsAll(containers);
+    }
+
+    /** Returns false until this node's Traefik was read. Its router file stays as it is so long. */
+    public boolean isDecided() {
+        return local.isPresent();
+    }
+
+    /** Returns the routers for Traefik; empty if it is to have no such file. */
+    public Optional<PassthroughRouters> routers() {
+        boolean ending = !facts.stored().leases().ending().isEmpty();
+        boolean hasPeers = plan.filter(PassthroughPlan::hasPeers).isPresent();
+        return outcome.map(PassthroughPlan.Outcome::routers)
+                .filter(routers -> ending || (hasPeers && !routers.isEmpty()));
+    }
+
+    /** Returns for each passed name where this node sends its connections, or why it cannot. */
+    public List<PassthroughName> names() {
+        return outcome.map(PassthroughPlan.Outcome::names).orElse(List.of());
+    }
+
+    /** Returns the copies of each passed name that this node is to serve. */
+    public List<PassthroughCopies> copies() {
+        return outcome.map(PassthroughPlan.Outcome::copies).orElse(List.of());
+    }
+
+    /** Returns the relays for HAProxy, each with its turn. */
+    public List<Relay> relays() {
+        return relays;
+    }
+
+    /** Returns why some connections for the name at this node would outlast a change of turn; empty if none would. */
+    public Optional<String> whyLasting(SniName name) {
+        return outcome.map(known -> known.lasting().get(name));
+    }
+
+    /** Returns what this node tells its peers: its names, and the leases that it asks for and grants. */
+    public PassthroughOffers offers() {
+        return offers;
+    }
+
+    /** Returns what has to be on the disk before the next decision. */
+    public PassthroughFile.Content toStore() {
+        return toStore;
+    }
+
+    /** Returns true if each entry point to which this node would pass connections has passed its test. */
+    public boolean isTested() {
+        return plan.filter(known -> facts.portTests()
+                        .trusting()
+                        .containsAll(known.questions().keySet()))
+                .isPresent();
+    }
+
+    /** Returns the leases that the owners remember of this node, brought up to date; empty if they remember none. */
+    Optional<PassthroughFile.Content> recalled(Instant now) {
+        return plan.map(known -> known.input(UNSEEN)).flatMap(input -> {
+            Leases leases = Leases.recalled(input);
+            return leases.asked().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new PassthroughFile.Content(
+                            leases.next(input, now), facts.portTests().trusting()));
+        });
+    }
+
+    /** Returns the connections to test; empty until Traefik was read. */
+    Optional<PassthroughPlan> plan() {
+        return plan;
+    }
+
+    /** Returns this node's routers that are not passed through. */
+    public List<KeptRouter> kept() {
+        return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), facts.udp().stream())
+                .toList();
+    }
+
+    /** Returns true if that HTTP router's connections are passed through, or {@link #kept} says why not. */
+    public boolean hasJudged(String httpRouter) {
+        return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
+    }
+}

@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.fleet.docker.faults;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.observe.LastResult;
+
+/** Gives the verdict the {@link AuthMisconfigurations} of this node. It looks again only when the containers or Traefik's configuration change. */
+public final class AuthWarnings implements Stage, CauseSource {
+    private final Supplier<List<Container>> containers;
+    private final Supplier<Optional<TraefikConfig>> traefik;
+    private final LastResult<List<Cause>> notes = new LastResult<>();
+
+    public AuthWarnings(Supplier<List<Container>> containers, Supplier<Optional<TraefikConfig>> traefik) {
+        this.containers = containers;
+        this.traefik = traefik;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        List<Container> running = containers.get();
+        return traefik.get()
+                .map(config ->
+                        notes.of(List.of(running, config), () -> new AuthMisconfigurations(running, config, now).all()))
+                .orElse(List.of());
+    }
+}

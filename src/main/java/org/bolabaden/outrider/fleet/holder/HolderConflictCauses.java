@@ -1,0 +1,138 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** The causes for one holder whose rivals are refused, or whose record the peers have not confirmed. */
+record HolderConflictCauses(HolderDecision decision, Holder holder, Instant since) {
+
+    Stream<Cause> all() {
+        List<Contender> living = contenders()
+                .filter(one -> one.lives() && one.place().equals(holder.place()))
+                .toList();
+        if (living.isEmpty()) {
+            return Stream.empty();
+        }
+        if (decision.mayBeReplaced(holder) || holder.standing() == Holder.Standing.UNDECIDED) {
+            return decision.fleet().hasAskedAll() ? Stream.of(waiting()) : Stream.empty();
+        }
+        return living.stream().flatMap(one -> (decision.refuses(holder, one) ? refused(one) : served(one)).stream());
+    }
+
+    private Optional<Cause> refused(Contender one) {
+        if (contenders().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
+            return Optional.of(down(one));
+        }
+        if (decision.ledger().hasNote(CopyNote.Kind.SERVED_TOO, holder.place(), one)) {
+            return Optional.of(twoCopies(
+                    one, "was served while its node did not know of " + holder.id() + ", and is refused now"));
+        }
+        if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {
+            // A rival whose router outranks the holder's is closed, and the holder with it.
+            return Optional.of(
+                    contenders().anyMatch(other -> holder.is(other) && other.runs())
+                            ? twoCopies(
+                                    one, "has the rule of " + holder.id() + ", and Traefik may give clients to either")
+                            : down(one));
+        }
+        // Another application at a port has a cause of its own.
+        return holder.place().isPort() && !holder.hasCopy(one) ? Optional.empty() : Optional.of(secondCopy(one));
+    }
+
+    private Optional<Cause> served(Contender one) {
+        if (decision.isAlone()
+                && one.node().equals(decision.fleet().self())
+                && (one.copies().isSingle() || decision.ledger().knowledge() == HolderLedger.Knowledge.LOST)) {
+            return Optional.of(byOwnRecord());
+        }
+        return contenders()
+                .filter(other -> other.lives() && decision.refuses(holder, other))
+                .filter(other -> decision.holders()
+                        .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
+                .findFirst()
+                .map(other -> twoCopies(other, "holds another rule of the router of " + holder.id()));
+    }
+
+    private Cause down(Contender one) {
+        return Cause.ofOutage(
+                CauseKind.SECOND_COPY,
+                name() + " " + one.node(),
+                name() + " is down: the copy on " + one.node() + " is refused",
+                words().state(),
+                "If " + one.id() + " has the data, remove any other copy"
+                        + (decision.canBeForgotten(holder) ? " and type " + words().forget() : "")
+                        + ". If not, remove it and run " + holder.id() + ".",
+                since,
+                List.of(name()));
+    }
+
+    private Cause twoCopies(Contender one, String how) {
+        return Cause.ofOutage(
+                CauseKind.TWO_COPIES,
+                name(),
+                "two copies of " + name() + " have had clients",
+                one.id() + " " + how,
+                "Compare their data, and run 'docker compose down' for one of them. If that is " + holder.id()
+                        + ", then type " + words().forget() + ".",
+                since,
+                List.of());
+    }
+
+    private Cause secondCopy(Contender one) {
+        String earlier = decision.fleet().ofEarlierRelease().stream()
+                .findFirst()
+                .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
+                .orElse("");
+        return Cause.ofConfiguration(
+                CauseKind.SECOND_COPY,
+                name() + " " + one.node(),
+                "a second copy of " + name() + " on " + one.node() + " is refused",
+                words().whyRefused(one) + earlier,
+                "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
+                        + holder.node() + ", or that node is lost, then type " + words().forget() + ".",
+                since);
+    }
+
+    private Cause waiting() {
+        return Cause.ofOutage(
+                CauseKind.TURN,
+                name(),
+                name() + " is refused at this node",
+                HolderText.WAITS,
+                "'outrider peers' shows which nodes do not answer. Without them, this node soon goes by its own record.",
+                since,
+                List.of(name()));
+    }
+
+    private Cause byOwnRecord() {
+        return new Cause(
+                CauseKind.OWN_RECORD,
+                name(),
+                Condition.WELL,
+                name() + " is served by this node's own record",
+                "",
+                "no other node has answered since this one started",
+                "If you have handed " + name()
+                        + " over to another node meanwhile, stop the copy here: it has old data.",
+                since,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+
+    private Stream<Contender> contenders() {
+        return decision.contenders().at(holder.place());
+    }
+
+    private HolderText words() {
+        return new HolderText(decision, holder);
+    }
+
+    private String name() {
+        return words().name();
+    }
+}

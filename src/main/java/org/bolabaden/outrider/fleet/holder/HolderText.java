@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.fleet.holder;
+
+/** Describes one holder for the operator. */
+record HolderText(HolderDecision decision, Holder holder) {
+    static final String OUTVOTED = "the unreachable nodes may have activated another copy";
+    static final String WAITS = "this node asks the others which copy has the data, for "
+            + HolderLedger.LONGEST_WAIT.toSeconds() + " s at most";
+
+    /** Returns the name of the service, or of the host. */
+    String name() {
+        if (!holder.place().isPort()) {
+            return holder.place().host();
+        }
+        return holder.service().isEmpty() ? holder.id().application().name() : holder.service();
+    }
+
+    /** Returns the word for {@code outrider forget}: the name, or the port where several holders have had that name. */
+    private String handle() {
+        boolean shared = holder.place().isPort()
+                && decision.holders()
+                        .filter(other -> !other.equals(holder)
+                                && decision.contenders().byPlace().containsKey(other.place()))
+                        .anyMatch(
+                                other -> new HolderText(decision, other).name().equalsIgnoreCase(name()));
+        return shared ? holder.place().detail() : name();
+    }
+
+    boolean isCalled(String text) {
+        return (holder.place().isPort() && holder.place().detail().equals(text))
+                || (name().equalsIgnoreCase(text) && handle().equalsIgnoreCase(text));
+    }
+
+    String forget() {
+        return "'outrider forget " + handle() + "'";
+    }
+
+    String state() {
+        String what = holder.place().isPort() ? "that port" : "that name";
+        return switch (holder.standing()) {
+            case HOLDS -> holder.id() + " has " + what;
+            case REMOVED ->
+                holder.id() + " had " + what
+                        + " and was removed, and a container that was refused does not take over by itself";
+            case FORGOTTEN ->
+                holder.id() + " was forgotten, and " + what + " passes on once only one container asks for it";
+            case UNDECIDED -> WAITS;
+        };
+    }
+
+    String whyRefused(Contender one) {
+        if (decision.canBeForgotten(holder)) {
+            return state() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
+                    + " gives its clients to a container that waits";
+        }
+        if (holder.standing() != Holder.Standing.HOLDS) {
+            return state();
+        }
+        return state()
+                + (holder.place().isPort() && !holder.hasCopy(one)
+                        ? "; expected another one before the colon of outrider.tcp"
+                        : ", and the labels say single");
+    }
+}

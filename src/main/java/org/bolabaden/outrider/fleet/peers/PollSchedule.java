@@ -1,0 +1,59 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.time.Duration;
+
+/**
+ * Decides when a peer is asked again. A peer that is asked to wait answers when it has news, or else after an interval.
+ * It is then asked again at once, so that it can deliver the next news. A peer that does not wait, as in earlier
+ * releases, is asked once an interval. Pure.
+ *
+ * @param interval the time from one request to the next
+ * @param waiting whether peers are asked to wait for news
+ */
+record PollSchedule(Duration interval, boolean waiting) {
+    /** The shortest pause: a peer that always has news is asked ten times a second. */
+    static final Duration SHORTEST = Duration.ofMillis(100);
+
+    /** The outcome of a request to a peer. */
+    enum Outcome {
+        /** The peer's report has changed, in any part but its drains. */
+        NEWS,
+        /** The peer's report is as before. */
+        SAME,
+        /** The peer gave no answer, or a wrong one. */
+        FAILED
+    }
+
+    /**
+     * Returns how long a peer may delay its answer while it waits for news (long polling).
+     *
+     * @param known true if its last answer is known; without that the peer has nothing to compare with
+     */
+    Duration patience(boolean known) {
+        return waiting && known ? interval : Duration.ZERO;
+    }
+
+    /**
+     * Returns the pause before the next request to the peer.
+     *
+     * @param before the outcome of the request before the last
+     * @param took the time from the last request to its answer
+     */
+    Duration pause(Outcome before, Outcome outcome, Duration took) {
+        if (!waiting) {
+            return interval;
+        }
+        return switch (outcome) {
+            case NEWS -> SHORTEST;
+            // A peer may end a long poll for news that it has just told. Taking it for a peer that does not wait would
+            // leave its next news unheard for an interval.
+            case SAME -> {
+                if (took.compareTo(interval) >= 0) {
+                    yield Duration.ZERO;
+                }
+                yield before == Outcome.NEWS ? SHORTEST : interval.minus(took);
+            }
+            case FAILED -> interval;
+        };
+    }
+}

@@ -1,0 +1,112 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * A passed name in the form of a service, so that {@code status}, {@code explain} and drains know it. No proxy gets this service, and its
+ * backends are not checked: their states are those of the copies.
+ *
+ * @param service has one backend for each copy, in the same order
+ */
+public record PassthroughService(Service service, PassthroughCopies copies) {
+
+    /**
+     * Names the passed names.
+     *
+     * @param running the other services, whose names are taken
+     */
+    public static List<PassthroughService> all(List<PassthroughCopies> names, Registry running, NodeName self) {
+        return names.stream()
+                .flatMap(copies -> copies.name().serviceNames().stream()
+                        .filter(name -> running.service(name).isEmpty())
+                        .limit(1)
+                        .map(name -> of(name, copies, self, running.discovery().schedule())))
+                .toList();
+    }
+
+    private static PassthroughService of(
+            ServiceName name, PassthroughCopies copies, NodeName self, Check.Schedule schedule) {
+        int port = copies.name().port();
+        List<Backend> backends = copies.all().stream()
+                .map(copy -> {
+                    Endpoint place = new Endpoint(copy.node().value(), port);
+                    return new Backend(
+                            new BackendId(name, place),
+                            copy.node(),
+                            place,
+                            copy.node().equals(self),
+                            Weight.DEFAULT,
+                            Optional.empty(),
+                            UpstreamTls.DEFAULT,
+                            new Check.Tcp(schedule));
+                })
+                .toList();
+        return new PassthroughService(
+                Service.ofContainers(name, Section.TCP, OptionalInt.of(port), backends, copies.setting()), copies);
+    }
+
+    /** Returns each backend with the state of its copy. */
+    public Map<Backend, PassthroughCopies.Copy> byBackend() {
+        Map<Backend, PassthroughCopies.Copy> states = new LinkedHashMap<>();
+        for (int at = 0; at < copies.all().size(); at++) {
+            states.put(service.backends().get(at), copies.all().get(at));
+        }
+        return states;
+    }
+
+    /** Returns true if this node sends the name's connections to another node. */
+    public boolean isPassedOn() {
+        return byBackend().entrySet().stream()
+                .anyMatch(copy -> !copy.getKey().local() && copy.getValue().serves());
+    }
+
+    /** Returns true if the text is the service's name, its host, or its host and port. */
+    public boolean isCalled(String text) {
+        return service.isCalled(text)
+                || copies.name().host().equalsIgnoreCase(text)
+                || copies.name().toString().equalsIgnoreCase(text);
+    }
+
+    /** Returns the cause if this node's copy serves beside the one that has the turn. */
+    public Optional<Cause> outOfTurn(Instant now) {
+        return copies.outOfTurn()
+                .map(why -> Cause.ofService(
+                        CauseKind.COPIES,
+                        service.name().value(),
+                        copies.name().host() + " may be served by two copies at a time",
+                        why,
+                        "Fix that, or stop one of the copies.",
+                        now));
+    }
+
+    /** Returns the cause if no node has all paths of the host. */
+    public Optional<Cause> split(Instant now) {
+        return copies.split()
+                .map(why -> Cause.ofService(
+                        CauseKind.SPLIT_HOST,
+                        service.name().value(),
+                        "the paths of " + copies.name().host() + " lie on different nodes",
+                        why + "; with client certificates, a client's connection goes to one node as a whole",
+                        "Run all containers of this host on the same nodes, or give each part a host name of its own.",
+                        now));
+    }
+}

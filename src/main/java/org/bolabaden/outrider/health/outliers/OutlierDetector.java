@@ -1,0 +1,312 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.health.outliers.OutlierState.Ejection;
+import org.bolabaden.outrider.health.outliers.OutlierState.Trial;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the backends of one service that fail visitors while a twin does not. Time is an argument, and nothing here
+ * does I/O.
+ *
+ * <p>Counters alone prove nothing: one visitor can ask for a page that fails everywhere, and round robin, a cookie or a
+ * local backend can bring all these requests to one twin. So failures only raise a suspicion, and one of two
+ * comparisons has to confirm it:
+ *
+ * <ol>
+ *   <li>Outrider asks every twin for the {@linkplain FrontPageProbes front page}, and only the suspect fails.
+ *   <li>In a {@link Trial} the twins get nearly all requests. Errors that lie in the requests follow them, and the
+ *       suspect is cleared. Errors that lie in the suspect stay there.
+ * </ol>
+ *
+ * <p>A request that fails in a middleware is no result of any backend. It only has the front pages compared.
+ *
+ * <p>An ejected backend is tried again by the comparison that ejected it.
+ */
+final class OutlierDetector {
+    static final double SUSPICIOUS_SHARE = 0.25;
+
+    private static final int SUSPICIOUS_FAILURES = 3;
+    private static final int LATEST = 10;
+    // How long to wait before ejecting a backend for failed requests. If it has simply died, its health check takes it
+    // out within this time.
+    private static final Duration GRACE = Duration.ofSeconds(2);
+    // A backend's request outcomes are ignored for this long after it is up again. The proxy's counters are read with a
+    // delay, and may still show its outage.
+    private static final Duration SETTLING = Duration.ofSeconds(3);
+    private static final Duration BETWEEN_FRONT_PAGES = Duration.ofSeconds(5);
+    private static final Duration WITHOUT_FAILURE = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
+    // One failure in a middleware keeps up the suspicion for this long, which is enough for one comparison.
+    private static final Duration AFTER_MIDDLEWARE_FAILURE = Duration.ofSeconds(6);
+    // A login server that all twins share fails for many sites at once, and comparing them helps none.
+    private static final Duration BETWEEN_VAIN_COMPARISONS = Duration.ofSeconds(30);
+    // Errors are handed on only after this time, so that the comparison of twins can blame one backend first.
+    private static final Duration LASTING = Duration.ofSeconds(3);
+    private static final Duration ERRORS_REMEMBERED = Duration.ofSeconds(30);
+    private static final Duration HURRY = Duration.ofSeconds(20);
+    // Traefik counts each server separately for at least this long, since every switch costs it a reload.
+    private static final Duration COUNTED_APART = Duration.ofMinutes(10);
+
+    private final RecentOutcomes recent = new RecentOutcomes();
+    private final Map<BackendId, OutlierState> suspicions = new HashMap<>();
+    private final Map<BackendId, Instant> lastDown = new HashMap<>();
+    private FrontPageProbes pages = FrontPageProbes.NOT_ASKED;
+    private Optional<Instant> suspiciousSince = Optional.empty();
+    private Instant nextTrial = Instant.MIN;
+    private Instant middlewareSuspectUntil = Instant.MIN;
+    private Instant apartUntil = Instant.MIN;
+    private boolean wantsFrontPages;
+    private Optional<SiteErrors> failing = Optional.empty();
+
+    /** Records by how much the backends' counters have grown. */
+    void count(Instant now, Set<BackendId> backends, RequestOutcomes outcomes) {
+        recent.add(now, backends, outcomes);
+    }
+
+    /** Records that a visitor of this node's copy has failed before reaching it. */
+    void failedInMiddleware(Instant now) {
+        if (!pages.prompt().isEmpty() || now.isAfter(pages.asked().plus(BETWEEN_VAIN_COMPARISONS))) {
+            middlewareSuspectUntil = now.plus(AFTER_MIDDLEWARE_FAILURE);
+        }
+    }
+
+    void take(FrontPageProbes answers) {
+        pages = answers;
+    }
+
+    /**
+     * Decides which backends are suspected or ejected. The evidence is the outcomes
+     * of visitors' requests, and of Outrider's own requests for the front page.
+     */
+    void judge(EligibleBackends twins, Instant now) {
+        forgetWhatChecksExplain(twins, now);
+        if (recent.hasFailures() || !suspicions.isEmpty() || now.isBefore(middlewareSuspectUntil)) {
+            weighFailures(twins, now);
+        } else {
+            suspiciousSince = Optional.empty();
+            wantsFrontPages = false;
+            failing = Optional.empty();
+        }
+    }
+
+    private void weighFailures(EligibleBackends twins, Instant now) {
+        Set<BackendId> serving = serving(twins);
+        boolean blocked = now.isBefore(middlewareSuspectUntil)
+                && serving.size() > 1
+                && twins.up().stream().anyMatch(backend -> backend.local() && serving.contains(backend.id()));
+        boolean suspicious = blocked
+                || isSuspicious(recent.latest(2 * LATEST, serving))
+                || serving.stream().anyMatch(backend -> isSuspicious(recent.latest(LATEST, Set.of(backend))));
+        suspiciousSince = suspicious ? suspiciousSince.or(() -> Optional.of(now)) : Optional.empty();
+        if (twins.goByWeight() && needsCountsApart(suspicious && twins.doubted().isEmpty(), now)) {
+            apartUntil = now.plus(COUNTED_APART);
+        }
+        wantsFrontPages = suspicious
+                && FrontPageProbes.canCompare(twins)
+                && (blocked || hasNewFailures(twins))
+                && now.isAfter(pages.asked().plus(BETWEEN_FRONT_PAGES));
+        twins.up().stream()
+                .filter(backend -> !twins.doubted().contains(backend.id()))
+                .forEach(backend -> suspicions.compute(
+                        backend.id(),
+                        (_, before) -> next(backend, before, twins, now).orElse(null)));
+        recent.forget(now, having(Ejection.class));
+        boolean undecided = !having(Trial.class).isEmpty() || !twins.doubted().isEmpty();
+        failing = suspiciousSince
+                .filter(since -> !now.isBefore(since.plus(LASTING)) && (failing.isPresent() || !undecided))
+                .filter(_ -> recent.since(now.minus(ERRORS_REMEMBERED), serving(twins))
+                                .bad()
+                        > 0)
+                .flatMap(_ -> SiteErrors.of(recent.latest(2 * LATEST, serving(twins))));
+    }
+
+    /** The proxies count the comparisons of all nodes too. Where no twin serves its front page, one must not bring on the next. */
+    private boolean hasNewFailures(EligibleBackends twins) {
+        int copies = twins.up().size();
+        return !pages.failing().keySet().containsAll(twins.ids())
+                || recent.since(pages.asked(), twins.ids()).bad()
+                        > (long) FrontPageProbes.REQUESTS_EACH * copies * (copies + 1);
+    }
+
+    private boolean needsCountsApart(boolean suspicious, Instant now) {
+        return (suspicious && recent.hasPooledFailures()) || (isCountedApart(now) && !suspicions.isEmpty());
+    }
+
+    private void forgetWhatChecksExplain(EligibleBackends twins, Instant now) {
+        Set<BackendId> up = twins.ids();
+        twins.service().backends().stream()
+                .map(Backend::id)
+                .filter(backend -> !up.contains(backend))
+                .forEach(backend -> lastDown.put(backend, now));
+        lastDown.values().removeIf(time -> now.isAfter(time.plus(SETTLING)));
+        recent.forget(now, lastDown.keySet());
+        suspicions.keySet().retainAll(up);
+        if (suspicions.keySet().containsAll(up)) {
+            // If all backends that are up are suspected, none does better than the others, so the suspicions are
+            // dropped.
+            suspicions.clear();
+        }
+    }
+
+    private Optional<OutlierState> next(
+            Backend backend, @Nullable OutlierState before, EligibleBackends twins, Instant now) {
+        Set<BackendId> trusted = new HashSet<>(twins.ids());
+        trusted.removeAll(suspicions.keySet());
+        trusted.remove(backend.id());
+        boolean shares = twins.sharesRequests(backend, trusted);
+        return switch (before) {
+            case null ->
+                byFrontPage(backend.id(), 0, trusted, now)
+                        .or(() -> shares ? trial(backend.id(), trusted, now) : Optional.empty());
+            case Trial trial ->
+                byFrontPage(backend.id(), trial.ejections(), trusted, now)
+                        .or(() -> shares ? afterTrial(backend.id(), trial, trusted, now) : Optional.empty());
+            case Ejection ejection -> afterEjection(backend.id(), ejection, trusted, shares, now);
+        };
+    }
+
+    private Optional<OutlierState> byFrontPage(BackendId backend, int ejections, Set<BackendId> trusted, Instant now) {
+        boolean confirmed = suspicions.containsKey(backend)
+                || suspiciousSince
+                        .filter(since -> !now.isBefore(since.plus(GRACE)))
+                        .isPresent();
+        boolean fresh = pages.asked().plus(BETWEEN_FRONT_PAGES).isAfter(now)
+                && !pages.asked().plus(GRACE).isAfter(now);
+        if (!confirmed || !fresh || isOnlyBusy(backend)) {
+            return Optional.empty();
+        }
+        return pages.against(backend, trusted)
+                .map(how -> new Ejection(now, ejections + 1, true, how + ", while another copy serves that page"));
+    }
+
+    /** Returns true if the backend's front page came too late, while it answered most of its visitors. */
+    private boolean isOnlyBusy(BackendId backend) {
+        RequestOutcomes meanwhile = recent.since(pages.asked(), Set.of(backend));
+        return pages.isLate(backend) && meanwhile.answered() >= SUSPICIOUS_FAILURES && meanwhile.badShare() < 0.5;
+    }
+
+    private Optional<OutlierState> trial(BackendId backend, Set<BackendId> trusted, Instant now) {
+        RequestOutcomes own = recent.latest(LATEST, Set.of(backend));
+        // After errors at all servers, each one's latest requests still show them for a while.
+        boolean worse = isSuspicious(own)
+                && recent.since(now.minus(SETTLING), Set.of(backend)).bad() > 0
+                && own.badShare() > 2 * recent.latest(LATEST, trusted).badShare()
+                && own.badShare()
+                        > 2 * recent.alongside(LATEST, backend, trusted).badShare();
+        // Long polls that begin together look like a hang, but only for a moment.
+        boolean lasting = own.failed() > 0
+                || own.answered() == 0
+                || !now.isBefore(suspiciousSince.orElse(now).plus(GRACE));
+        return worse && lasting && now.isAfter(nextTrial)
+                ? Optional.of(new Trial(suspiciousSince.orElse(now), now, 0, own.toString()))
+                : Optional.empty();
+    }
+
+    private Optional<OutlierState> afterTrial(BackendId backend, Trial trial, Set<BackendId> trusted, Instant now) {
+        RequestOutcomes own = recent.since(trial.since(), Set.of(backend));
+        RequestOutcomes others = recent.since(trial.since(), trusted);
+        if (Trial.convicts(own, others) && !now.isBefore(trial.since().plus(GRACE))) {
+            String evidence = own + ", at the other copies " + others.bad() + " of " + others.requests();
+            return Optional.of(new Ejection(now, trial.ejections() + 1, false, evidence));
+        }
+        if (Trial.blamesTheRequests(others)) {
+            nextTrial = now.plus(BETWEEN_VAIN_TRIALS);
+            return Optional.empty();
+        }
+        RequestOutcomes lately = own.requests() > LATEST ? recent.latest(LATEST, Set.of(backend)) : own;
+        return trial.acquits(lately, now) || (trial.ejections() == 0 && hasRecovered(backend, now))
+                ? Optional.empty()
+                : Optional.of(trial);
+    }
+
+    /** With few clients, a small share would take minutes to bring enough requests. The next failure begins a new trial. */
+    private boolean hasRecovered(BackendId backend, Instant now) {
+        RequestOutcomes lately = recent.since(now.minus(WITHOUT_FAILURE), Set.of(backend));
+        return lately.answered() > 0 && lately.bad() == 0;
+    }
+
+    private Optional<OutlierState> afterEjection(
+            BackendId backend, Ejection ejection, Set<BackendId> trusted, boolean shares, Instant now) {
+        Instant end = ejection.end(isSuspicious(recent.latest(LATEST, trusted)));
+        if (now.isBefore(end)) {
+            return Optional.of(ejection);
+        }
+        if (!ejection.byFrontPage()) {
+            return shares
+                    ? Optional.of(new Trial(ejection.since(), now, ejection.ejections(), ejection.evidence()))
+                    : Optional.empty();
+        }
+        if (pages.asked().isBefore(end)) {
+            wantsFrontPages = true;
+            return Optional.of(ejection);
+        }
+        boolean noBetterTwin = pages.failing().keySet().containsAll(trusted);
+        return pages.failing().containsKey(backend) && !noBetterTwin
+                ? Optional.of(new Ejection(now, ejection.ejections(), true, ejection.evidence()))
+                : Optional.empty();
+    }
+
+    private static boolean isSuspicious(RequestOutcomes outcomes) {
+        return outcomes.bad() >= SUSPICIOUS_FAILURES && outcomes.badShare() >= SUSPICIOUS_SHARE;
+    }
+
+    private Set<BackendId> serving(EligibleBackends twins) {
+        Set<BackendId> serving = new HashSet<>(twins.ids());
+        serving.removeAll(having(Ejection.class));
+        return serving;
+    }
+
+    private Set<BackendId> having(Class<? extends OutlierState> kind) {
+        return suspicions.keySet().stream()
+                .filter(backend -> kind.isInstance(suspicions.get(backend)))
+                .collect(Collectors.toSet());
+    }
+
+    Map<BackendId, OutlierState> suspicions() {
+        return Map.copyOf(suspicions);
+    }
+
+    Optional<SiteErrors> failing() {
+        return failing;
+    }
+
+    boolean wantsFrontPages() {
+        return wantsFrontPages;
+    }
+
+    /**
+     * Returns true if the service's requests have only just begun to fail. The proxies' counters are then read more
+     * often, since every second of delay costs visitors' requests.
+     */
+    boolean isInAHurry(Instant now) {
+        return suspiciousSince.filter(since -> now.isBefore(since.plus(HURRY))).isPresent();
+    }
+
+    boolean isCountedApart(Instant now) {
+        return now.isBefore(apartUntil);
+    }
+
+    /** Returns true if outlier detection remembers nothing about this service, so that this object can be dropped. */
+    boolean isIdle(Instant now) {
+        return recent.isEmpty() && isCalm(now);
+    }
+
+    /** Returns true if only good outcomes are remembered, so that nothing is to be decided until a counter moves. */
+    boolean isCalm(Instant now) {
+        return !recent.hasFailures()
+                && suspicions.isEmpty()
+                && lastDown.isEmpty()
+                && !isCountedApart(now)
+                && now.isAfter(middlewareSuspectUntil.plus(BETWEEN_VAIN_COMPARISONS));
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.report.frontdoor;
+
+import org.bolabaden.outrider.health.outliers.SiteErrors;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.support.cause.VisitorStep;
+
+/** Says what to do about a request that was not answered well. It guesses no cause. */
+final class SiteProbeAdvice {
+
+    private SiteProbeAdvice() {}
+
+    static String ofFailure(ProxyRoute way) {
+        if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
+            return "HAProxy served this before, so look at the last change of haproxy.cfg, and at the"
+                    + " servers' logs. If the service has moved on purpose, its next request clears this.";
+        }
+        return "Read the logs of " + way.proxy() + " and of the application, and test each address on the way from "
+                + way.proxy() + "'s network.";
+    }
+
+    static RouteEvidence ofLostVisitors(ProxyRoute way) {
+        return way.known()
+                .with(
+                        way.isPort() ? RouteEvidence.Result.PARTLY_FAILED : RouteEvidence.Result.FAILED,
+                        VisitorStep.CONTAINER,
+                        way.isPort()
+                                ? "the server takes connections, but clients keep sending data and get none back"
+                                : "several requests in a row have failed, and none has succeeded since",
+                        "Check that the application still answers, and read its log. The next successful request clears this.")
+                .met();
+    }
+
+    static RouteEvidence ofErrors(ProxyRoute way, SiteErrors errors) {
+        return way.known()
+                .with(
+                        RouteEvidence.Result.ERRORS,
+                        VisitorStep.CONTAINER,
+                        "its checks pass, but " + errors.words(),
+                        "Look at the application's log, and at what it depends on, such as its database.")
+                .met();
+    }
+
+    static String toVerify(ProxyRoute way, SiteProbeResult answer) {
+        if (answer.hadNoConnection()) {
+            return "If " + way.proxy()
+                    + " listens there in a network of its own, run Outrider in that network, as with 'network_mode: host' for both.";
+        }
+        if (way.known().host().isEmpty()) {
+            return "Connect with the service's own client, and read the server's log if that fails too.";
+        }
+        if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
+            return "The next client verifies it. So does 'hosts: [NAME]' in services.yaml, with the name that clients ask for.";
+        }
+        return "If clients get this too, read the application's log. Otherwise name a page that works, by the label 'outrider.check=/PAGE'"
+                + " or by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' disables the probes.";
+    }
+}

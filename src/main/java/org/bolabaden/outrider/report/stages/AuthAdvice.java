@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.util.Optional;
+import org.bolabaden.outrider.fleet.routing.RoutingStage;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.StepFault;
+
+/**
+ * Gives a request that Traefik answers with 500 the remedy for a login server that is named by its container. Without such an answer the
+ * name is no fault, since the host may resolve it.
+ */
+record AuthAdvice(RoutingStage discovery) {
+    private static final String TRAEFIKS_ERROR = "answered with 500";
+
+    RouteEvidence addedTo(RouteEvidence way) {
+        return remedy(way.host(), way.seen())
+                .map(next -> way.with(way.result(), way.step(), way.seen(), next))
+                .orElse(way);
+    }
+
+    NameFault addedTo(NameFault name) {
+        StepFault fault = name.fault();
+        return remedy(name.host(), fault.why())
+                .map(next ->
+                        new StepFault(fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
+                .map(better -> new NameFault(name.host(), name.service(), better))
+                .orElse(name);
+    }
+
+    private Optional<String> remedy(String host, String seen) {
+        return seen.contains(TRAEFIKS_ERROR) && StateReader.usesFinders()
+                ? discovery.routing().discovered().flatMap(details -> details.loginRemedy(host))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,52 @@
+package org.bolabaden.outrider.report.verdict;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Words the names of nodes and the numbers of services for the overview's sentences. */
+final class VerdictPhrases {
+    private final Map<String, Long> firstLabels;
+    private final Set<String> sites;
+
+    VerdictPhrases(Facts facts) {
+        firstLabels = facts.nodes().stream()
+                .collect(Collectors.groupingBy(node -> firstLabel(node.name()), Collectors.counting()));
+        sites = Stream.concat(
+                        facts.services().stream().filter(Facts.OfService::site).map(Facts.OfService::name),
+                        facts.names().stream()
+                                .filter(name -> name.services().isEmpty())
+                                .map(name -> name.name().host()))
+                .collect(Collectors.toSet());
+    }
+
+    private static String firstLabel(String name) {
+        int dot = name.indexOf('.');
+        return dot > 0 && Character.isLetter(name.charAt(0)) ? name.substring(0, dot) : name;
+    }
+
+    /** Returns a node's name in the shortest form that commands accept: its first label, if that is unique. */
+    String node(String name) {
+        return firstLabels.getOrDefault(firstLabel(name), 0L) == 1 ? firstLabel(name) : name;
+    }
+
+    /** {@code 2 sites}, or {@code 2 services} when one of them speaks no HTTP. */
+    String services(List<String> names) {
+        return count(names.size(), sites.containsAll(names) ? "site" : "service");
+    }
+
+    String affected(List<String> down) {
+        return (down.isEmpty() ? "no " + noun() : services(down)) + " affected";
+    }
+
+    /** Returns the noun for services in general: {@code site} if any speaks HTTP, and else {@code service}. */
+    String noun() {
+        return sites.isEmpty() ? "service" : "site";
+    }
+
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.sidecar;
+
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.files.RetriedWrite;
+import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.process.ExecutablePages;
+
+/** A periodic background task, run on a worker thread that may wait for a disk. */
+final class PeriodicTask implements Stage {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final Vertx vertx;
+    private final Duration first;
+    private final Duration pace;
+    private final BooleanSupplier needed;
+    private final Runnable work;
+    private Optional<Long> timer = Optional.empty();
+
+    private PeriodicTask(Vertx vertx, Duration first, Duration pace, BooleanSupplier needed, Runnable work) {
+        this.vertx = vertx;
+        this.first = first;
+        this.pace = pace;
+        this.needed = needed;
+        this.work = work;
+    }
+
+    /** Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has failed. */
+    static PeriodicTask retryWrites(Vertx vertx, List<RetriedWrite> writers) {
+        return new PeriodicTask(
+                vertx,
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(2),
+                () -> writers.stream().anyMatch(RetriedWrite::hasFailedWrite),
+                () -> writers.forEach(RetriedWrite::retryFailedWrite));
+    }
+
+    /**
+     * Returns the chore that releases {@link ExecutablePages} after the start, and then regularly the pages that a
+     * request or a reload has brought in.
+     */
+    static PeriodicTask releasePages(Vertx vertx) {
+        return new PeriodicTask(
+                vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), () -> true, ExecutablePages::release);
+    }
+
+    @Override
+    public void start() {
+        timer = Optional.of(vertx.setPeriodic(
+                Cadence.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
+                pace.toMillis(),
+                tick -> workIfNeeded()));
+    }
+
+    private void workIfNeeded() {
+        if (needed.getAsBoolean()) {
+            vertx.executeBlocking(Executors.callable(work), false);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.ifPresent(vertx::cancelTimer);
+    }
+}

@@ -1,0 +1,175 @@
+package org.bolabaden.outrider.apply.haproxy.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.bolabaden.outrider.apply.render.check.PreviousOutput;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.CheckModel;
+import org.bolabaden.outrider.apply.render.model.HaproxyModel;
+import org.bolabaden.outrider.apply.render.model.HopModel;
+import org.bolabaden.outrider.apply.render.model.Ipv6Model;
+import org.bolabaden.outrider.apply.render.model.KeptModel;
+import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.PoolModel;
+import org.bolabaden.outrider.apply.render.model.RoutersModel;
+import org.bolabaden.outrider.apply.render.model.RuleForm;
+import org.bolabaden.outrider.apply.render.model.ServiceModel;
+import org.bolabaden.outrider.apply.render.model.SiteModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TlsModel;
+import org.bolabaden.outrider.apply.render.model.TraefikModel;
+import org.bolabaden.outrider.apply.render.model.TraefikRouters;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.process.FreePorts;
+import org.junit.jupiter.api.Test;
+
+/** A tcp service whose port another program of this machine holds. */
+class OccupiedPortsTest {
+    private static final String TEMPLATE = "builtin:haproxy-tcp";
+
+    private final List<Event> events = new ArrayList<>();
+    private final OccupiedPorts ports = new OccupiedPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
+
+    @Test
+    void theOthersAreServedWithoutIt() throws Exception {
+        int taken;
+        int free = FreePorts.next();
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            taken = other.getLocalPort();
+            String text = rendered(taken, free, "");
+            assertThat(text)
+                    .contains("# Port " + taken + " is not bound: another program holds it.", "bind 127.0.0.1:" + free)
+                    .doesNotContain("bind 127.0.0.1:" + taken);
+            rendered(taken, free, text);
+            assertThat(events)
+                    .as("told once")
+                    .singleElement()
+                    .satisfies(event ->
+                            assertThat(event.toString()).contains("port_not_bound", "redis", String.valueOf(taken)));
+            assertThat(rendered(taken, free, "  bind 127.0.0.1:" + taken + "\n"))
+                    .as("HAProxy itself holds it")
+                    .contains("bind 127.0.0.1:" + taken);
+        }
+        assertThat(rendered(taken, free, "")).contains("bind 127.0.0.1:" + taken);
+    }
+
+    @Test
+    void aProgramThatRestartsKeepsItsPortAlsoOverARestartOfOutrider() throws Exception {
+        int taken = FreePorts.next();
+        int free = FreePorts.next();
+        String text;
+        try (var _ = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {
+            text = rendered(taken, free, "");
+        }
+        OccupiedPorts restarted = new OccupiedPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
+
+        assertThat(rendered(restarted, taken, free, text)).isEqualTo(text).doesNotContain("bind 127.0.0.1:" + taken);
+    }
+
+    @Test
+    void aHaproxyWhoseProcessIsHiddenSharesOurPortsIfItsListenerIsSeen() throws Exception {
+        OccupiedPorts hidden =
+                new OccupiedPorts(new HaproxyNetwork(() -> OptionalLong.of(Integer.MAX_VALUE)), events::add);
+        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        try (ServerSocket other = new ServerSocket(0, 1, loopback);
+                ServerSocket haproxy = new ServerSocket(0, 1, loopback)) {
+            int taken = other.getLocalPort();
+            int free = FreePorts.next();
+
+            assertThat(rendered(hidden, taken, free, "  bind 127.0.0.1:" + haproxy.getLocalPort() + "\n"))
+                    .contains("# Port " + taken + " is not bound", "bind 127.0.0.1:" + free);
+            assertThat(rendered(hidden, taken, free, "  bind 127.0.0.1:" + free + "\n"))
+                    .as("HAProxy has a network of its own")
+                    .contains("bind 127.0.0.1:" + taken);
+            assertThat(rendered(
+                            hidden,
+                            taken,
+                            free,
+                            "  bind 127.0.0.1:" + haproxy.getLocalPort() + "\n  bind *:" + taken + "\n"))
+                    .as("HAProxy itself holds it, at all addresses")
+                    .contains("bind 127.0.0.1:" + taken);
+        }
+    }
+
+    private String rendered(int taken, int free, String file) throws Exception {
+        return rendered(ports, taken, free, file);
+    }
+
+    private static String rendered(OccupiedPorts ports, int taken, int free, String file) throws Exception {
+        HaproxyModel haproxy = new HaproxyModel(
+                false,
+                "",
+                "",
+                ":80",
+                ":443",
+                "",
+                List.of("127.0.0.1"),
+                List.of(),
+                "",
+                new Ipv6Model(false, Set.of()),
+                KeptModel.NOTHING,
+                List.of(),
+                false,
+                List.of(),
+                "",
+                "");
+        TemplateModel model = new TemplateModel(
+                "1",
+                "v",
+                "node1",
+                haproxy,
+                new TraefikModel(
+                        "", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES, "", ""),
+                List.of(),
+                List.of(service("redis", taken), service("mail", free)),
+                List.of(),
+                HopModel.NONE,
+                MaintenanceModel.NONE);
+        PreviousOutput earlier =
+                new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
+        return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));
+    }
+
+    private static ServiceModel service(String name, int port) {
+        return new ServiceModel(
+                name,
+                List.of(),
+                List.of(),
+                port,
+                "roundrobin",
+                null,
+                "",
+                false,
+                false,
+                new CheckModel("tcp", "", "", "", "", "", false, 2000, 500, false),
+                new TlsModel(""),
+                List.of(),
+                new PoolModel("peers", true, List.of()),
+                null,
+                "",
+                new RoutersModel(
+                        true,
+                        true,
+                        true,
+                        0,
+                        "",
+                        List.of(),
+                        List.of(),
+                        "",
+                        null,
+                        null,
+                        "",
+                        0,
+                        RuleForm.BY_NAME,
+                        RuleForm.BY_NAME),
+                SiteModel.PLAIN);
+    }
+}

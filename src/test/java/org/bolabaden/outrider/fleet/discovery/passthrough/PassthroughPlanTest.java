@@ -1,0 +1,233 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a node does with another node's TCP router, where the two Traefiks are set up unalike. */
+class PassthroughPlanTest {
+    private static final NodeName OWNER = new NodeName("owner");
+    private static final NodeName SELF = new NodeName("self");
+    private static final String TRUSTS = "proxyProtocol: {trustedIPs: [10.8.0.0/24]}";
+    private static final String DB = "{name: db, address: ':5432', " + TRUSTS + "}";
+    private static final String STORE =
+            "rule: 'HostSNI(`store.example.org`)', tls: {passthrough: true}, entryPoints: [db]";
+
+    private static final SharingPolicy POLICY = new SharingPolicy() {
+        @Override
+        public Copies copies(String host) {
+            return Copies.UNSAID;
+        }
+
+        @Override
+        public Optional<String> whyOwn(String host) {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean needsOwnersTls(Router router) {
+            return router.hasOwnTlsOptions();
+        }
+
+        @Override
+        public Optional<String> whyUntrusted(EntryPoint entryPoint) {
+            return Optional.of("untrusted")
+                    .filter(_ -> entryPoint.proxyProtocol().trustedIps().isEmpty());
+        }
+
+        @Override
+        public boolean writesRouters() {
+            return true;
+        }
+    };
+
+    /** A Traefik with that entry point, and a TCP router with those keys if there are any. */
+    private static OwnNames traefik(String entryPoint, String router) {
+        TraefikConfig config = ApiAdapter.read(
+                list("[" + entryPoint + "]"),
+                ApiAdapter.Lists.EMPTY,
+                new ApiAdapter.Lists(
+                        list(router.isEmpty() ? "[]" : "[{name: app@docker, service: app, " + router + "}]"),
+                        list("[{name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:5432'}]}}]"),
+                        List.of()),
+                Optional.empty());
+        return new OwnNames(config, Optional.empty(), Optional.empty(), POLICY);
+    }
+
+    private static List<JsonNode> list(String yaml) {
+        try {
+            return new YAMLMapper().readTree(yaml).valueStream().toList();
+        } catch (IOException wrong) {
+            throw new UncheckedIOException(wrong);
+        }
+    }
+
+    private static ObjectNode json(OwnNames owner) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        PassthroughJson.write(new PassthroughOffers(List.copyOf(owner.claims()), Leases.NONE), json);
+        return json;
+    }
+
+    /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
+    private static PassthroughPlan.Outcome outcome(OwnNames local, JsonNode said) {
+        List<NameClaim> claims = PassthroughJson.read(said).claims();
+        Leases asked = Leases.NONE.next(plan(local, claims, Leases.NONE).input(0), Instant.EPOCH);
+        Set<SniName> names = claims.stream().map(NameClaim::name).collect(Collectors.toSet());
+        Leases granted =
+                Leases.NONE.next(new Leases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+        PassthroughPlan plan = plan(local, claims, granted);
+        return plan.outcome(
+                asked, new PassthroughPortProbes.Results(plan.questions().keySet(), Set.of()), Set.of());
+    }
+
+    private static PassthroughPlan plan(OwnNames local, List<NameClaim> claims, Leases leases) {
+        PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
+                Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughOffers(claims, leases), Set.of(), "", true);
+        return new PassthroughPlan(
+                local,
+                List.copyOf(local.claims()),
+                new PassthroughPeers(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), Outages.NONE));
+    }
+
+    private static void assertClosed(PassthroughPlan.Outcome outcome, String reason) {
+        assertThat(outcome.routers().tcp())
+                .singleElement()
+                .matches(router -> router.owner().isEmpty());
+        assertThat(outcome.names().getFirst().reason()).contains(reason);
+    }
+
+    @Test
+    void theConnectionsGoToTheSamePortOfTheOwner() {
+        PassthroughPlan.Outcome outcome =
+                outcome(traefik("{name: sql, address: ':5432'}", ""), json(traefik(DB, STORE)));
+
+        assertThat(outcome.routers().tcp())
+                .containsExactly(new PassthroughRouters.Tcp(
+                        "store.example.org:5432",
+                        "HostSNI(`store.example.org`)",
+                        1,
+                        "sql",
+                        Optional.of(new Endpoint("10.8.0.1", 5432))));
+    }
+
+    @Test
+    void anEntryPointWhoseServerSpeaksFirstGetsNoRouter() {
+        PassthroughPlan.Outcome outcome =
+                outcome(traefik(DB, "rule: 'HostSNI(`*`)', entryPoints: [db]"), json(traefik(DB, STORE)));
+
+        assertThat(outcome.routers().isEmpty()).isTrue();
+        assertThat(outcome.routers().misdirected()).isEmpty();
+        assertThat(outcome.names().getFirst().reason()).contains("without TLS");
+    }
+
+    @Test
+    void anEntryPointAtAPrivateAddressIsNotOpenedByAPublicOne() {
+        JsonNode said = json(traefik(DB.replace(":5432", "10.8.0.1:5432"), STORE));
+
+        assertClosed(outcome(traefik(DB, ""), said), "bound to a private address");
+        assertThat(outcome(traefik(DB.replace(":5432", "10.8.0.2:5432"), ""), said)
+                        .names()
+                        .getFirst()
+                        .servedBy())
+                .hasValue(OWNER);
+    }
+
+    @Test
+    void aNodeWhoseVisitorsCanChooseTheirAddressPassesNothingOn() {
+        OwnNames local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
+
+        assertClosed(outcome(local, json(traefik(DB, STORE))), "proxyProtocol.insecure");
+    }
+
+    @Test
+    void aRouterWithAnUnknownKeyStaysAtHome() {
+        OwnNames owner = traefik(DB, STORE + ", onlyFrom: office");
+
+        assertThat(owner.kept())
+                .singleElement()
+                .matches(router -> router.reason().contains("onlyFrom"));
+        assertClosed(outcome(traefik(DB, ""), json(owner)), "keeps it local only");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {name: db, address: '127.0.0.1:5432', proxyProtocol: {trustedIPs: [10.8.0.0/24]}} | loopback
+            {name: db, address: ':5432'} | untrusted
+            {name: db, address: '10.8.0.1:5432'}, {name: other, address: '203.0.113.1:5432'} | another entry point
+            """)
+    void anEntryPointThatIsNotMeantForTheNodesKeepsItsRouters(String entryPoints, String reason) {
+        OwnNames owner = traefik(entryPoints, STORE);
+
+        assertThat(owner.kept())
+                .singleElement()
+                .matches(router -> router.reason().contains(reason));
+        assertThat(outcome(traefik(DB, ""), json(owner)).routers().isEmpty()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            condition ; ALPN(`h2`)) || (HostSNI(`*`)
+            condition ; HostSNI(`bank.example.org`)
+            condition ; ALPN(`{{ env "KEY" }}`)
+            condition ; ClientIP(
+            kind      ; quic
+            standing  ; leased
+            only_from ; office
+            """)
+    void aClaimThatIsNotUnderstoodIsClosedAndAddsNoTextToTheFile(String key, String value) {
+        ObjectNode said = json(traefik(DB, STORE));
+        ((ObjectNode) said.at("/claims/0")).put(key, value);
+
+        PassthroughPlan.Outcome outcome = outcome(traefik(DB, ""), said);
+
+        assertClosed(outcome, "keeps it local only");
+        assertThat(outcome.routers().tcp().getFirst().rule()).isEqualTo("HostSNI(`store.example.org`)");
+    }
+
+    @Test
+    void theOwnerClosesWhatItsOwnRouterNoLongerTakes() {
+        PassthroughPlan.Outcome outcome =
+                outcome(traefik(DB, STORE + ", priority: 1"), JsonNodeFactory.instance.objectNode());
+
+        assertThat(outcome.routers().tcp())
+                .singleElement()
+                .matches(router -> router.owner().isEmpty() && router.priority() < 0);
+    }
+
+    @Test
+    void leasesAndProofsAreReadBackAsTheyWereStored(@TempDir Path directory) throws IOException {
+        Lease lease = new Lease(new SniName("store.example.org", 443), OWNER, 7, 1);
+        PassthroughFile.Content content = new PassthroughFile.Content(
+                new Leases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
+                Set.of(new PassthroughPortProbes.Port(new Endpoint("fd00::1", 8443), 443)));
+
+        PassthroughFile.in(directory).write(content);
+
+        assertThat(PassthroughFile.in(directory).read()).isEqualTo(content);
+    }
+}

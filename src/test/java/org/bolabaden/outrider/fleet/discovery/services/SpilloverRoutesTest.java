@@ -1,0 +1,133 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.SHOP;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
+import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which copies on node1 may share their visitors with a twin on node2. */
+class SpilloverRoutesTest {
+    private static final OfferedRoute ROUTE = Offers.route(SHOP);
+    private static final EdgeFacts.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
+    private static final EdgeFacts.OfEntryPoint BY_HEADERS =
+            new EdgeFacts.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+
+    @TempDir
+    Path directory;
+
+    private EdgeFacts.OfEntryPoint here = BY_PROXY;
+    private EdgeFacts.OfEntryPoint there = BY_PROXY;
+    private boolean provenHere = true;
+    private boolean remembers;
+
+    private Forwarding forwarding(OfferedRoute own, OfferedRoute twin) throws ConfigurationException {
+        HopChoicesFleet fleet = new HopChoicesFleet();
+        fleet.has(1, here, own);
+        fleet.has(2, there, twin);
+        fleet.reachesByProxy(2);
+        if (provenHere) {
+            fleet.reachesByProxy(1);
+        }
+        ConfigurationDirectory files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: node1", "discovery: {}")
+                .with("services.yaml", "version: 1", "nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}")
+                .read();
+        OwnContainer container =
+                new OwnContainer(OwnContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
+        SharedServices.Input known = new SharedServices.Input(
+                fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", NodeStates.ALL_ALIVE);
+        return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)
+                .registry()
+                .forwarding();
+    }
+
+    private boolean shares(OfferedRoute own, OfferedRoute twin) throws ConfigurationException {
+        return !forwarding(own, twin).waysBack().isEmpty();
+    }
+
+    private static OfferedRoute with(RouteGuard guard, boolean sticky) {
+        return new OfferedRoute(
+                ROUTE.router(),
+                ROUTE.service(),
+                ROUTE.port(),
+                ROUTE.rule(),
+                ROUTE.host(),
+                true,
+                ROUTE.path(),
+                guard,
+                false,
+                sticky,
+                ROUTE.variants(),
+                ROUTE.since(),
+                Optional.empty());
+    }
+
+    @Test
+    void aCopyOfAPoolHasAWayBackWithoutAnyChangeOfHaproxysFile() throws Exception {
+        Forwarding forwarding = forwarding(ROUTE, ROUTE);
+
+        assertThat(forwarding.wayBack(new ServiceName(SHOP), EdgeScheme.HTTPS))
+                .hasValueSatisfying(own -> assertThat(own.address()).hasToString("10.8.0.1:443"));
+        assertThat(forwarding.listener().orElseThrow().ownTargets()).isEmpty();
+    }
+
+    @Test
+    void theWayBackMustBeProven() throws Exception {
+        provenHere = false;
+
+        assertThat(shares(ROUTE, ROUTE)).isFalse();
+    }
+
+    @Test
+    void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
+        assertThat(shares(ROUTE, ROUTE.with(Copies.ONE_AT_A_TIME))).isFalse();
+        assertThat(shares(ROUTE.with(Copies.SINGLE), ROUTE)).isFalse();
+        assertThat(shares(ROUTE, with(RouteGuard.NONE, true))).isFalse();
+    }
+
+    @Test
+    void noGuardBecomesEasier() throws Exception {
+        OfferedRoute login = with(RouteGuard.LOGIN, false);
+
+        assertThat(shares(login, login)).isTrue();
+        assertThat(shares(login, ROUTE)).isFalse();
+        assertThat(shares(login, with(RouteGuard.OTHER, false))).isFalse();
+        remembers = true;
+        assertThat(shares(ROUTE, ROUTE)).isFalse();
+    }
+
+    @Test
+    void theHopByHeadersSharesOnlyWhereBothNodesBelieveTheVisitorsAddress() throws Exception {
+        OfferedRoute judging = Offers.needing(ROUTE, HopNeeds.of(HopNeeds.Level.FORWARDED, "a login", false));
+        here = BY_HEADERS;
+        there = BY_HEADERS;
+
+        assertThat(shares(ROUTE, ROUTE)).isTrue();
+        assertThat(shares(judging, judging)).isFalse();
+        there = Offers.entryPoint();
+        assertThat(shares(ROUTE, ROUTE)).isFalse();
+        there = BY_HEADERS;
+        here = Offers.entryPoint();
+        assertThat(shares(ROUTE, ROUTE)).isFalse();
+    }
+}
