@@ -310,6 +310,9 @@ class LongProcedures {
         from.docker().remove("notes");
         eventually(() -> assertThat(notesAt(to)).doesNotContain(from.name()));
         runNotes(to, SINGLE);
+        // A copy that was forgotten stays refused for ten minutes.
+        on(to).reads("is down: the copy on " + to.name() + " is refused");
+        on(to).followsStatus("forget notes");
         awaitNotes(to);
     }
 
