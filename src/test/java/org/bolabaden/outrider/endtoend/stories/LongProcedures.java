@@ -193,7 +193,12 @@ class LongProcedures {
             try (SteadyVisitors clients = new SteadyVisitors(fleet).at(other, Sites.url("blog"))) {
                 String force = Operator.printed(
                         node.outrider().run("drain", node.name()).text(), "(--force)");
-                on(node).types("drain", node.name(), "--for=30m", "--wait", force);
+                Pki.Programs.Ended waited =
+                        node.outrider().run("drain", node.name(), "--for=30m", "--wait", "--timeout=15s", force);
+                assertThat(waited.text().lines().toList().getLast())
+                        .contains("still gets new sessions", "only", "the drain stays in force")
+                        .doesNotContain("blog");
+                assertThat(waited.exit()).isOne();
                 reboot(node);
                 awaitCopies("blog", other, other);
                 on(other).followsStatus("undrain");
