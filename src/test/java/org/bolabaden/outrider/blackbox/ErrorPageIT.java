@@ -74,6 +74,9 @@ class ErrorPageIT {
 
             await().atMost(Sidecar.PATIENCE.multipliedBy(2))
                     .untilAsserted(() -> assertThat(messages).anyMatch(text -> text.contains("answered with 503")));
+            // The history samples at a pace of its own, so the alert can come first.
+            await().atMost(Sidecar.PATIENCE)
+                    .until(() -> sidecar.get("/api/v1/incidents").body().contains("shop"));
             assertThat(messages.toString() + sidecar.events()).doesNotContain(PASSWORD);
             assertThat(List.of("/", "/api/v1/overview", "/api/v1/status", "/api/v1/incidents"))
                     .allSatisfy(route -> assertThat(sidecar.get(route, "*/*").body())
