@@ -41,7 +41,7 @@ def soak(directory: str, artefact: str, minutes: float, seed: int, about: dict[s
                 unrest.end()
             stage.steady()
             stage.registry.mend()
-            say("all is mended")
+            say("all faults have ended")
             result["wrongs"] += _settle(stage, "after", say) + unrest.failures
             if stage.sidecar.poll() is None:
                 result["quiet_after"] = _quiet(watch)
@@ -163,7 +163,7 @@ def _page(result: dict, samples, findings, wrongs: list[str]) -> str:
     told = sum(result["events"].values())
     lines = [
         f"Outrider {result['artefact']}, {result['minutes']:g} minutes with seed {result['seed']}, {len(samples)} samples. In that time: "
-        f"{edits:,} edits of the registry and {broken} files with mistakes, {last.get('haproxy_reloads', 0):,.0f} proven reloads, HAProxy restarted {restarts} times and "
+        f"{edits:,} edits of the registry and {broken} invalid files, {last.get('haproxy_reloads', 0):,.0f} proven reloads, HAProxy restarted {restarts} times and "
         f"reloaded {did['HAProxy: reload']} times behind its back, peers gone {did['peer: kill'] + did['peer: stop']} times, {did['drained']} drains, "
         f"{did['events followed'] + did['request abandoned']:,} readers of events, {did['page read']:,} pages, {did['session through HAProxy']:,} sessions, {told:,} events told.",
         "",

@@ -16,13 +16,13 @@ SET_UP = (
     "Outrider one client writes 50 times a second through HAProxy, and a plain Sentinel client does the same. "
 )
 HOW = {
-    "cut": SET_UP + "Each host has an Outrider. The primary's host is cut off for 6 s. The overlap runs from the first write that the "
+    "cut": SET_UP + "Each host has an Outrider. The primary's host is partitioned for 6 s. The overlap runs from the first write that the "
     "new primary acknowledged to the last one of the old; a negative one is a gap.",
     "sentinels": SET_UP + "The primary's host has an Outrider. All Sentinels are killed, or in every second trial stopped, for 4 s. "
     "An outage is a trial in which Outrider withheld the primary.",
     "kill": SET_UP + "Each build of Outrider has a further host of its own.",
 }
-TITLES = {"cut": "A Redis primary is cut off", "sentinels": "All Sentinels are lost", "kill": "A Redis primary is killed"}
+TITLES = {"cut": "A Redis primary is partitioned", "sentinels": "All Sentinels are lost", "kill": "A Redis primary is killed"}
 HOSTS = ("node1", "node2", "node3")
 CUT_FOR, SENTINELS_AWAY_FOR = 6.0, 4.0
 # The bench has its own addresses, directories and no password.

@@ -14,10 +14,10 @@ from .h2load import Requests
 
 ROUND_TRIP = 30
 HOW = (
-    f"Two nodes run on the installer's files, {ROUND_TRIP} ms of round trip apart, and visitors ask the one that lacks the container. "
+    f"Two nodes run on the installer's files, {ROUND_TRIP} ms of round trip apart, and clients connect to the one that lacks the container. "
     "The *PROXY hop* is Outrider's way to the other node. The *hand-written* way is a router from Traefik to Traefik, whose one connection all "
-    "visitors share. The steps follow each other on one HAProxy, and leave out the visitor's own handshake. *Handshakes* are those between the "
-    "nodes for each visitor, and *kept* are the connections in HAProxy's pool. A page is one request and then thirty at once, and a gRPC client "
+    "clients share. The steps follow each other on one HAProxy, and leave out the client's own handshake. *Handshakes* are those between the "
+    "nodes for each client, and *kept* are the connections in HAProxy's pool. A page is one request and then thirty at once, and a gRPC client "
     "makes ninety calls, thirty at a time. A streamed event crosses the link once on either way. The downloads run without the link's delay, "
     "with and without HAProxy's `option http-no-delay`."
 )
@@ -48,16 +48,16 @@ def measure(scratch: str, artefact: str, congestion: str, say: Callable[[str], N
 def _steps() -> Iterator[tuple[str, Load, list[int], list[str]]]:
     strangers = iter(range(1, VISITORS))
     early, readers, crowd, clients, fillers, late, last = (list(itertools.islice(strangers, n)) for n in (50, 50, 50, 50, FILLERS, 10, 10))
-    yield "early visitors make one request", replace(REQUEST, together=3), early, [PROXY_HOP]
+    yield "early clients make one request", replace(REQUEST, together=3), early, [PROXY_HOP]
     yield "others load a page", PAGE, readers, [PROXY_HOP]
     yield "a crowd loads a page", replace(PAGE, together=len(crowd)), crowd, [PROXY_HOP]
-    yield "**the early visitors return**", REQUEST, early, BOTH
+    yield "**the early clients return**", REQUEST, early, BOTH
     yield "**gRPC clients call**", CALLS, clients, BOTH
     yield "**they call again**", CALLS, clients, BOTH
     yield "pages fill the pool", replace(PAGE, together=5), fillers, [PROXY_HOP]
-    yield "late visitors load a page", PAGE, late, [PROXY_HOP]
+    yield "late clients load a page", PAGE, late, [PROXY_HOP]
     yield "they load it again", PAGE, late, BOTH
-    yield "the last visitors make one request", REQUEST, last, [PROXY_HOP]
+    yield "the last clients make one request", REQUEST, last, [PROXY_HOP]
     yield "they return", REQUEST, last, BOTH
 
 
@@ -68,7 +68,7 @@ def _crowds(nodes: Fleet, say: Callable[[str], None]) -> str:
         failed = "; ".join(f"{count} ({failure})" for failure, count in Counter(done.failures()).items()) or "0"
         rows.append([f"{title} ({len(crowd)}, {load.together})", *done.cells(), f"{nodes.hop_count('srv_icur'):,}", failed])
         say(" | ".join(rows[-1]))
-    head = ["step (visitors, at once)", "median, ms: PROXY hop / hand-written", "PROXY hop to hand-written", "handshakes", "kept", "failed visits"]
+    head = ["step (clients, at once)", "median, ms: PROXY hop / hand-written", "PROXY hop to hand-written", "handshakes", "kept", "failed visits"]
     return f"{figures.table(head, rows)}\n{distance.conditions(nodes)}\n"
 
 

@@ -1,4 +1,4 @@
-"""The PROXY hop as visitors meet it over a long link, beside a hand-written router."""
+"""The PROXY hop over a long link, beside a hand-written router."""
 
 import os
 import shutil
@@ -19,13 +19,13 @@ PAUSE = 40.0
 KB, MB = 1000, 1000_000
 HOW = (
     "Two nodes in network namespaces, on the files that `bootstrap.sh` makes, without Docker. A relay delays each frame between them, and "
-    "loses or limits nothing on purpose. Visitors ask the node that lacks the container, by h2load over HTTP/2, each from an address of its "
+    "loses or limits nothing on purpose. Clients connect to the node that lacks the container, by h2load over HTTP/2, each from an address of its "
     "own; their own handshake is left out. Two routes take turns: the *PROXY hop*, and a *hand-written* router from Traefik to Traefik, whose "
-    "HTTP/2 connection all visitors share, and behind which the owner sees a node's address. A *new* visitor has never asked before, and a "
-    f"*returning* one is the same visitor at least {PAUSE:g} s later. A page is one request and then thirty at once. nginx serves the files, "
+    "HTTP/2 connection all clients share, and behind which the backend sees a node's address. A *new* client has never connected before, and a "
+    f"*returning* one is the same client at least {PAUSE:g} s later. A page is one request and then thirty at once. nginx serves the files, "
     "and nghttpd answers the gRPC calls with a recorded message and its trailer. *Handshakes* are the connections that the PROXY hop opened "
-    "for each visitor. Each table has new nodes, because the visitors of all tables would need more connections than HAProxy keeps. Both nodes, "
-    "the relay and the visitors share the machine's processors."
+    "for each client. Each table has new nodes, because the clients of all tables would need more connections than HAProxy keeps. Both nodes, "
+    "the relay and the clients share the machine's processors."
 )
 
 
@@ -127,7 +127,7 @@ def _table(nodes: Fleet, round_trip: int, loads: list[Load], strangers: Iterator
         rounds.append(visit_all(nodes, load, crowd, ROUTES))
         rows.append([f"{load.title} ({load.visitors}, {min(load.together, load.visitors)})", *new[load].cells(), *rounds[-1].cells()])
     routes, others = " / ".join(TITLES.values()), ["PROXY hop to hand-written", "handshakes"]
-    head = [f"round trip of {round_trip} ms; median, ms (visitors, at once)", f"new: {routes}", *others, f"returning: {routes}", *others]
+    head = [f"round trip of {round_trip} ms; median, ms (clients, at once)", f"new: {routes}", *others, f"returning: {routes}", *others]
     return f"{figures.table(head, rows)}\n{_remarks(rounds, nodes.hop_count('srv_icur'))} {conditions(nodes)}\n"
 
 

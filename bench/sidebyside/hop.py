@@ -20,10 +20,10 @@ TWIN_RATE = 50
 POLL = 0.02
 HOW = (
     "Four nodes in network namespaces, each a Traefik and an Outrider, on the files that Outrider renders. Two have a container. Of the other two, "
-    "one has a HAProxy (with OpenSSL's default groups, whatever the machine's openssl.cnf says) and so the PROXY hop, and one has the hop by headers. *Time:* the three ways are asked in turns, over TLS; a new visitor has "
+    "one has a HAProxy (with OpenSSL's default groups, whatever the machine's openssl.cnf says) and so the PROXY hop, and one has the hop by headers. *Time:* the three routes get requests in turn, over TLS; a new client has "
     "a new address, and the time of its own handshake is left out. *Reloads:* each is caused by a change of services.yaml; "
-    f"{visitors.CROWD} visitors keep their connections, and every other request is a POST. A request has failed unless it gets 200 and its own "
-    f"visitor's address within {visitors.GIVES_UP:g} s. *A dead twin:* the same two containers are twins by their routers and plain backends by "
+    f"{visitors.CROWD} clients keep their connections, and every other request is a POST. A request has failed unless it gets 200 and its own "
+    f"client's address within {visitors.GIVES_UP:g} s. *A dead copy:* the same two containers are copies by their routers and plain backends by "
     f"services.yaml, so one fault hits all rows at once. Each row gets {TWIN_RATE} requests a second. Checks are the default ones, and no Docker tells "
     "the owner's Traefik of the death. Out is counted until HAProxy's socket, or Traefik's API, shows it at the first node."
 )
@@ -44,7 +44,7 @@ def measure(scratch: str, artefact: str, trials: int, say: Callable[[str], None]
             times = _times(nodes)
             say(f"hop: {RELOADS} reloads")
             reloads = _reloads(nodes[BY_PROXY])
-            say("hop: a twin dies")
+            say("hop: a copy dies")
             return "\n".join([times, reloads, _deaths(lan, nodes, trials)])
 
 
@@ -84,7 +84,7 @@ def _times(nodes: dict[str, Node]) -> str:
                 new[way].append(_millis(ways[way], connection, visitors.address(number)))
     rows = [[way, *(f"{figures.median(times[way]):.2f} / {figures.percentile(times[way], 0.99):.2f}" for times in (kept, new))] for way in ways]
     more = [f"{figures.median(times['PROXY hop']) - figures.median(times['hop by headers']):+.2f}" for times in (kept, new)]
-    head = ["median / p99, ms", f"over a kept connection ({KEPT_REQUESTS:,})", f"a new visitor's first request ({NEW_VISITORS})"]
+    head = ["median / p99, ms", f"over a kept connection ({KEPT_REQUESTS:,})", f"a new client's first request ({NEW_VISITORS})"]
     return figures.table(head, [*rows, ["PROXY less headers, median", *more]])
 
 
@@ -130,8 +130,8 @@ class _Pool:
 def _pools(nodes: dict[str, Node]) -> list[_Pool]:
     by_proxy, by_headers = nodes[BY_PROXY], nodes[BY_HEADERS]
     return [
-        _Pool("twin by the PROXY hop", by_proxy, TWINS_NAME, by_proxy.in_haproxy),
-        _Pool("twin by headers", by_headers, TWINS_NAME, by_headers.in_traefik),
+        _Pool("copy by the PROXY hop", by_proxy, TWINS_NAME, by_proxy.in_haproxy),
+        _Pool("copy by headers", by_headers, TWINS_NAME, by_headers.in_traefik),
         _Pool("backend of services.yaml", by_proxy, PLAIN_NAME, by_proxy.in_traefik),
     ]
 

@@ -14,7 +14,7 @@ RATE = 10  # Requests a second to each site at each edge, each on a new connecti
 GIVES_UP = 2.0
 SETTLED = 10.0
 OBSERVE = "check inter 2s fastinter 250ms fall 3 rise 2 observe layer7 error-limit 3 on-error mark-down"
-# What the sick twin does, and the paths that visitors ask for in turn. /boom fails at both twins.
+# What the failing copy does, and the paths that visitors ask for in turn. /boom fails at both twins.
 FAULTS = {
     "fails": ("every page answers 500", ["/cart"]),
     "hangs": ("every page hangs", ["/cart"]),
@@ -23,8 +23,8 @@ FAULTS = {
     "provoked": ("no fault; every other request is for a page that fails everywhere", ["/cart", "/boom"]),
 }
 HOW = (
-    f"Each site has two twins whose `/healthz` always passes, and gets {RATE} requests/s from visitors who leave after {GIVES_UP:.0f} s. "
-    f"The table counts the requests from {SETTLED:.0f} s after the fault on: the share that met the sick twin, and the share of all requests "
+    f"Each site has two copies whose `/healthz` always passes, and gets {RATE} requests/s from clients that give up after {GIVES_UP:.0f} s. "
+    f"The table counts the requests from {SETTLED:.0f} s after the fault on: the share that met the failing copy, and the share of all requests "
     f"for `/cart` that failed. HAProxy alone has `{OBSERVE}`."
 )
 
@@ -151,11 +151,11 @@ def measure(scratch: str, artefact: str, seconds: float, say) -> str:
                 await asyncio.to_thread(start, stack, os.path.join(scratch, f"outliers{number}"), sites[edge], ports[edge], artefact)
             await asyncio.gather(*(site.await_both_twins(port) for site, port in everywhere))
             await asyncio.sleep(5)  # Outrider has read the counters once.
-            say(f"twins that fail visitors, {SETTLED + seconds:.0f} s")
+            say(f"copies that fail requests, {SETTLED + seconds:.0f} s")
             await asyncio.gather(*(site.visit(port, seconds) for site, port in everywhere))
 
     asyncio.run(run())
     rows = [[what, *(sites[edge][number].cell() for edge in edges)] for number, (what, _) in enumerate(FAULTS.values())]
     # The twins share this process with the visitors. If it stands still for a check's timeout, the figures are those of a busy machine.
     late = max(site.late for some in sites.values() for site in some)
-    return figures.table(["at the sick twin / failed", *edges], rows) + f"\nThe latest request was sent {1000 * late:.0f} ms late.\n"
+    return figures.table(["at the failing copy / failed", *edges], rows) + f"\nThe latest request was sent {1000 * late:.0f} ms late.\n"

@@ -35,7 +35,7 @@ FAULTS = {
     "kill": "kill -9, started again 2 s after the new one serves",
     "stop": "SIGSTOP, SIGCONT 2 s after the new one serves",
     "manual": "SENTINEL FAILOVER",
-    "cut": "the primary's host cut off for 8 s",
+    "cut": "the primary's host partitioned for 8 s",
     "cut-min-replicas": "the same with min-replicas-to-write 1, min-replicas-max-lag 2",
 }
 

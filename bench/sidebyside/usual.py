@@ -23,7 +23,7 @@ HEALTH_CHECK, HEALTH_INTERVAL = ("status", "--live"), 10
 COMMANDS, COMMAND_TRIALS = [("run", "--help"), HEALTH_CHECK], 21
 HOW = (
     "Three idle nodes run Traefik, HAProxy, Redis, Sentinel and Outrider on the installer's files, in network namespaces. A stand-in for Docker lists "
-    "the containers, a third on each node. Ten are copies, and one in five is behind a login server. The Redis primary is on alder. Outrider is "
+    "the containers, a third on each node. Ten are copies, and one in five is behind an auth server. The Redis primary is on alder. Outrider is "
     f"scraped every {SCRAPE_INTERVAL} s, and its health check runs every {HEALTH_INTERVAL} s, without Docker's work to start it. RSS is given as the "
     "mean and the peak after a warm-up. Its *anonymous* part leaves out the pages of the executable, which Linux can drop."
 )
@@ -82,7 +82,7 @@ def measure(scratch: str, builds: list[outrider.Build], sizes: list[int], warm_u
     fleets = [_measure_fleets(scratch, builds, size, warm_up, window, say) for size in sizes]
     head = [f"idle for {window} s", "containers", "sidecar, of a core", "health check", "both", "sidecar, times its Traefik"]
     head += ["wake-ups a second", "RSS, MiB", "anonymous"]
-    head += ["lines in Traefik's log", "requests at applications and login", "backends up"]
+    head += ["lines in Traefik's log", "requests at applications and auth server", "backends up"]
     tables = [
         (head, [row for one in fleets for row in one.rows]),
         ([f"beside it on {NODES[0]}", "containers", "of a core", "RSS, MiB", "anonymous"], [row for one in fleets for row in one.neighbours]),

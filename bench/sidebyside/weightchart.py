@@ -13,7 +13,7 @@ STEP = 2  # Seconds whose visits make one point.
 WIDTH, HEIGHT = 760, 320
 LEFT, RIGHT, TOP, BOTTOM = 70, 735, 85, 270  # The edges of the plot.
 INK, GRID = "#1f2328", "#d8dee4"
-TITLE = f"Visitors' mean time while one of {SERVERS} servers takes five times as long"
+TITLE = f"Mean latency while one of {SERVERS} servers takes five times as long"
 
 
 class Line(NamedTuple):
