@@ -192,8 +192,10 @@ class ADatabaseOnAnotherNode {
                 "cat /usr/local/srv/app/compose.yaml; docker inspect -f '{{.Id}} {{.State.StartedAt}}' app-app-1";
         String before = client.sh(application);
 
+        follow(ManualSection.BEFORE_THE_MOVES);
         follow(ManualSection.MOVE_AN_APPLICATION);
         follow(ManualSection.MOVE_A_DATABASE);
+        follow(ManualSection.AFTER_THE_MOVES);
 
         assertThat(client.sh(application)).isEqualTo(before);
         all.forEach(node -> awaitWords(node, "outrider status", "All is well"));

@@ -60,7 +60,7 @@ class TheSidecarAlone {
                 .contains("no mistake found")
                 .doesNotContain("warning");
 
-        shownIn(ManualSection.SIDECAR_FOLDER).forEach(this::printsWhatIsShown);
+        shownIn(ManualSection.SIDECAR_FAILOVER).forEach(this::printsWhatIsShown);
         String counted = theClientWroteThroughTheFailover();
 
         // HAProxy's own check would find the new primary too, so Outrider's part needs its own evidence.
