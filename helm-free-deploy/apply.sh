@@ -45,8 +45,8 @@ while [ $# -gt 0 ]; do
     esac
     shift
 done
-[ "$(id -u)" -eq 0 ] || die "has to be root: sudo outrider apply"
-[ -r "$BOLABADEN_ETC/node.env" ] || die "this host is no node yet: sudo $HERE/bootstrap.sh makes it the first one"
+[ "$(id -u)" -eq 0 ] || die "must run as root: sudo outrider apply"
+[ -r "$BOLABADEN_ETC/node.env" ] || die "this host is not a node yet: sudo $HERE/bootstrap.sh makes it the first one"
 settle "$BOLABADEN_ETC/node.env" no
 begin_work
 lock_fleet

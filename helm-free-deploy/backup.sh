@@ -16,8 +16,8 @@ ENV_FILE=${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 
 case ${1:-} in -h | --help) usage "${BASH_SOURCE[0]}" && exit ;; esac
 [[ $# -eq 1 && $1 != -?* && -n $1 ]] || die "expected one file, such as: sudo outrider backup /root/node.tar.gz"
-[ "$(id -u)" -eq 0 ] || die "has to be root: sudo outrider backup $1"
-[ -r "$ENV_FILE" ] || die "this host is no node: there is no $ENV_FILE"
+[ "$(id -u)" -eq 0 ] || die "must run as root: sudo outrider backup $1"
+[ -r "$ENV_FILE" ] || die "this host is not a node: there is no $ENV_FILE"
 settle "$ENV_FILE" no
 ETC=${SETTINGS[BOLABADEN_ETC]} STATE=${SETTINGS[BOLABADEN_STATE]} FILE=$1
 if [ "$FILE" = - ]; then

@@ -132,7 +132,7 @@ say_containers() {
     if renames_for_outrider; then say "     Outrider stops meanwhile, and then writes its files anew by 'outrider render --overwrite'"; fi
     if [ "${PLANNED[haproxy]:-}" = replace ]; then say "     HAProxy starts anew: connections to databases and WebSockets to other nodes end"; fi
     if [[ " $(planned replace) " == *" redis "* ]]; then
-        say "     Redis here is away for some seconds; of several nodes upgrade.sh moves its primary to another one first"
+        say "     Redis on this node is down for some seconds; in a fleet, upgrade.sh first moves the primary to another node"
     fi
 }
 
@@ -148,7 +148,7 @@ plan() {
         draft_compose_env
         if ! plan_containers; then
             remove_compose_draft
-            die "nothing was changed: docker compose does not take compose.yaml with your compose.override.yaml, see above"
+            die "nothing was changed: docker compose rejects compose.yaml with your compose.override.yaml, see above"
         fi
         check_relative_paths
         plan_reloads
@@ -183,7 +183,7 @@ where_to_look() {
 
 if [ -z "$ROOT" ]; then BOLABADEN_ETC=${BOLABADEN_ETC:-$(installed_etc)}; fi
 ENV_FILE=$ROOT${BOLABADEN_ETC:-/etc/bolabaden}/node.env
-if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "has to be root, or be given --dry-run or --root DIR"; fi
+if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "must run as root, or be given --dry-run or --root DIR"; fi
 prefer_own_traefik "$ENV_FILE"
 if [ -z "$ROOT" ] && [ $DRY = no ]; then wait_for_other_runs; fi
 settle "$ENV_FILE" $INPUT

@@ -17,7 +17,7 @@ done
 ENV_FILE=${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 
 case " $* " in *' -h '* | *' --help '*) usage "${BASH_SOURCE[0]}" && exit ;; esac
-[ -r "$ENV_FILE" ] || die "this host is no node yet: sudo $HERE/bootstrap.sh makes it one"
+[ -r "$ENV_FILE" ] || die "this host is not a node yet: sudo $HERE/bootstrap.sh makes it one"
 settle "$ENV_FILE" no
 is_beside || die "this node has the installer's Traefik, which bootstrap.sh keeps complete"
 docker version &>/dev/null || die "Docker does not answer, or you may not use it: sudo outrider check-traefik"

@@ -17,9 +17,9 @@ case ${1:-} in
     -h | --help) usage "${BASH_SOURCE[0]}" && exit ;;
     *) die "unknown argument '$1'; see --help" ;;
 esac
-[ $EUID -eq 0 ] || die "has to be root: run this with sudo"
+[ $EUID -eq 0 ] || die "must run as root: run this with sudo"
 ENV_FILE=${BOLABADEN_ETC:-$(installed_etc)}/node.env
-[ -r "$ENV_FILE" ] || die "this host is no node: $ENV_FILE cannot be read"
+[ -r "$ENV_FILE" ] || die "this host is not a node: $ENV_FILE cannot be read"
 settle "$ENV_FILE" no
 lock_fleet
 begin_work
@@ -31,7 +31,7 @@ run_on() { if is_self "$1"; then "${@:2}"; else on "$(target_of "$1")" "${@:2}";
 TURN_ON=("$BUNDLE/bootstrap.sh" --no-input --set ADDRESS_GUARD=yes)
 for node in ${SETTINGS[NODES]}; do
     if ! is_self "$node" && ! reach "$node"; then
-        fail "ssh does not get to ${node%%=*}: $(why_no_connection)" "run this again later, or run there: sudo ${TURN_ON[*]}"
+        fail "ssh cannot connect to ${node%%=*}: $(why_no_connection)" "run this again later, or run there: sudo ${TURN_ON[*]}"
     elif ! run_on "$node" test -e "$BUNDLE/check-guard.sh"; then
         fail "${node%%=*} has an earlier release" "sudo outrider upgrade, then run this again"
     elif ! run_on "$node" "${TURN_ON[@]}" &>"$WORK/said"; then

@@ -82,8 +82,8 @@ case $ACTION:${#SUBJECTS[@]} in
 esac
 TYPED="outrider node $ACTION"
 if [ "$ACTION" = restore ]; then PROGRAM=restore TYPED="outrider restore"; fi
-[ "$(id -u)" -eq 0 ] || die "has to be root: sudo $TYPED ${SUBJECTS[*]}"
-[ -r "$ENV_FILE" ] || die "this host is no node yet: sudo $HERE/bootstrap.sh makes it the first one"
+[ "$(id -u)" -eq 0 ] || die "must run as root: sudo $TYPED ${SUBJECTS[*]}"
+[ -r "$ENV_FILE" ] || die "this host is not a node yet: sudo $HERE/bootstrap.sh makes it the first one"
 settle "$ENV_FILE" no
 COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
 # Without this check, the sync would run bootstrap.sh, which would upgrade this node without a drain.

@@ -19,7 +19,7 @@ case ${1:-} in
     *) die "unknown argument '$1'; see --help" ;;
 esac
 ENV_FILE=${BOLABADEN_ETC:-$(installed_etc)}/node.env
-[ -r "$ENV_FILE" ] || die "this host is no node: $ENV_FILE cannot be read"
+[ -r "$ENV_FILE" ] || die "this host is not a node: $ENV_FILE cannot be read"
 settle "$ENV_FILE" no
 has_profile redis || die "this node has no Sentinel: PROFILES in $ENV_FILE lacks redis"
 [ -n "$(secret redis_password)" ] || die "Redis' password cannot be read: run this with sudo"

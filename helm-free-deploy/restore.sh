@@ -43,7 +43,7 @@ while [ $# -gt 0 ]; do
     shift
 done
 [ -n "$FILE" ] || die "which backup? For example: sudo $0 node1.tar.gz"
-[ "$(id -u)" -eq 0 ] || die "has to be root: sudo $0 $FILE"
+[ "$(id -u)" -eq 0 ] || die "must run as root: sudo $0 $FILE"
 read_backup "$FILE"
 FORMER=${BACKUP[NODE_ADDRESS]} PUBLIC=${GIVEN[PUBLIC_ADDRESS]:-} LOST=''
 

@@ -30,8 +30,8 @@ for argument in "$@"; do
         *) die "unknown argument '$argument'; see --help" ;;
     esac
 done
-[ "$(id -u)" -eq 0 ] || die "has to be root: sudo outrider uninstall"
-[ -r "$ENV_FILE" ] || die "this host is no node: there is no $ENV_FILE"
+[ "$(id -u)" -eq 0 ] || die "must run as root: sudo outrider uninstall"
+[ -r "$ENV_FILE" ] || die "this host is not a node: there is no $ENV_FILE"
 settle "$ENV_FILE" no
 ETC=${SETTINGS[BOLABADEN_ETC]} STATE=${SETTINGS[BOLABADEN_STATE]}
 KEPT=${STATE%/}/kept-$(date +%Y%m%d-%H%M%S)
@@ -52,8 +52,8 @@ say_plan() {
 agree() {
     local answer=no
     if [ $YES = yes ]; then return; fi
-    if [ -t 0 ]; then read -r -p "uninstall: this host then serves no visitors. Go on? [y/N] " answer || true; fi
-    [[ $answer =~ ^[yY] ]] || die "this node is as it was. To go on: sudo outrider uninstall --yes"
+    if [ -t 0 ]; then read -r -p "uninstall: this host then serves no clients. Go on? [y/N] " answer || true; fi
+    [[ $answer =~ ^[yY] ]] || die "nothing was changed. To uninstall: sudo outrider uninstall --yes"
 }
 
 remove_containers() {

@@ -74,7 +74,7 @@ while [ $# -gt 0 ]; do
 done
 [[ $DURATION =~ ^[0-9]+(s|m|h)$ ]] || die "--for is '$DURATION', expected a duration such as 30m"
 [ -r "$ENV_FILE" ] || die "$ENV_FILE cannot be read: sudo $HERE/bootstrap.sh makes it"
-[ $DRY = yes ] || [ "$(id -u)" -eq 0 ] || die "has to be root, or be given --dry-run"
+[ $DRY = yes ] || [ "$(id -u)" -eq 0 ] || die "must run as root, or be given --dry-run"
 settle "$ENV_FILE" no
 NODE=${SETTINGS[NODE]}
 

@@ -32,7 +32,7 @@ check_orderer() {
     local etc
     etc=$(etc_so_far)
     if ! outrider_orders || ! has_profile edge; then return; fi
-    if [[ ${SETTINGS[ACME_CA]} != https://* ]]; then die "ACME_CA is '${SETTINGS[ACME_CA]}', and Outrider orders by https:// alone"; fi
+    if [[ ${SETTINGS[ACME_CA]} != https://* ]]; then die "ACME_CA is '${SETTINGS[ACME_CA]}', and Outrider needs an https:// URL"; fi
     if [ -e "$etc/watcher.yaml" ] && ! watcher_orders; then
         die "CERTIFICATES is outrider, but Outrider orders nothing yet. First add this to $etc/watcher.yaml on every node: $(certificates_line)"
     fi

@@ -165,7 +165,7 @@ check_dns() {
     if getent ahosts "$authority" >/dev/null; then
         ok "the certificate authority resolves"
     else
-        warn "$authority, the certificate authority, does not resolve: no certificate can be had. Look at /etc/resolv.conf"
+        warn "$authority, the certificate authority, does not resolve: no certificate can be issued. Look at /etc/resolv.conf"
     fi
 }
 

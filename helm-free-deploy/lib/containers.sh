@@ -182,7 +182,7 @@ reload() { # SERVICE
     compose exec -T "$1" sh -c "kill -$signal 1"
 }
 
-traefik_restart_cost() { echo "no visitor is refused, but open WebSockets and long downloads end"; }
+traefik_restart_cost() { echo "no client is refused, but open WebSockets and long downloads end"; }
 
 # Replaces a proxy. The new container listens before the old one stops, so that no client is refused. A Traefik that cannot share its
 # ports has to stop first.
@@ -205,7 +205,7 @@ roll() { # SERVICE
         docker rm "$new" >/dev/null
         new=$old
     elif [ $exit -ne 0 ]; then
-        fail "no second $1 can be started, and the old one goes on" "see why above, then run this again"
+        fail "no second $1 can be started, and the old one keeps running" "see why above, then run this again"
         return 1
     fi
     if [ "$new" = "$old" ]; then
@@ -216,7 +216,7 @@ roll() { # SERVICE
         docker logs --tail 5 "$new" || true
         docker rm -f "$new" >/dev/null
         docker start "$old" >/dev/null
-        fail "the new $1 does not start, and the old one goes on" "see its last words above, then run this again"
+        fail "the new $1 does not start, and the old one keeps running" "see its log above, then run this again"
         return 1
     fi
     keep_only "$1" "$new"

@@ -66,7 +66,7 @@ check_visitors_ports() { # RULES 4|6 MANAGER
     for place in "${!closed[@]}"; do
         read -r program chain <<<"$place"
         program=$(managed_by "$3" "$program" "$chain")
-        warn "the firewall closes TCP ${closed[$place]} over IPv$2 ($program, chain $chain). Visitors and the certificate authority need" \
+        warn "the firewall closes TCP ${closed[$place]} over IPv$2 ($program, chain $chain). Clients and the certificate authority need" \
             "80 and 443: $(how_to_open 80,443 "$program" "${chain%% *}" "${chain#* }")"
     done
     [ ${#closed[@]} -eq 0 ]
@@ -87,7 +87,7 @@ check_nodes_ports() {
 check_firewall() {
     local rules manager open=yes
     if [ $EUID -ne 0 ]; then
-        warn "only root can read the firewall, so whether it lets visitors reach TCP 80 and 443 is not known"
+        warn "only root can read the firewall, so whether it lets clients reach TCP 80 and 443 is not known"
         return
     fi
     rules=$(firewall_rules 4) manager=$(firewall_manager)
@@ -100,7 +100,7 @@ check_firewall() {
         if [ -n "$(ip -o -6 addr show scope global 2>/dev/null | grep -v ' inet6 f[cd]' || true)" ]; then
             check_visitors_ports "$(firewall_rules 6)" 6 "$manager" || open=no
         fi
-        if [ $open = yes ]; then ok "no firewall of this host keeps visitors out"; fi
+        if [ $open = yes ]; then ok "no firewall of this host blocks clients"; fi
     fi
     check_nodes_ports
 }

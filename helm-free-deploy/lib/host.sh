@@ -19,7 +19,7 @@ make_host_files() {
     local setting file
     setting=$(nonlocal_bind)
     if is_foreign "$ROOT$SYSCTL_FILE"; then
-        warn "$ROOT$SYSCTL_FILE is not of bootstrap.sh and is left alone; see that it has: $setting = 1"
+        warn "$ROOT$SYSCTL_FILE was not written by bootstrap.sh and is left alone; see that it has: $setting = 1"
     else
         printf '%s\n' "# Made by bootstrap.sh: what listens at ${SETTINGS[NODE_ADDRESS]} may start before that address is up." "$setting = 1" |
             put 0644 0:0 $SYSCTL_FILE
@@ -36,7 +36,7 @@ make_host_files() {
 
 make_command() {
     if is_foreign "$ROOT$COMMAND"; then
-        warn "$ROOT$COMMAND is not of bootstrap.sh and is left alone; what it would be: $BUNDLE/outrider/command.in"
+        warn "$ROOT$COMMAND was not written by bootstrap.sh and is left alone; what it would be: $BUNDLE/outrider/command.in"
         return
     fi
     fill outrider/command.in | put 0755 0:0 "$COMMAND"

@@ -112,7 +112,7 @@ advise_on_watcher() {
         lines+="${lines:+$'\n'}$PEERS_LINE       # on all nodes at once, with this node's file copied to them"
     fi
     if [ -z "$lines" ]; then return; fi
-    say "$ROOT$etc/watcher.yaml is yours, and could have besides:"
+    say "$ROOT$etc/watcher.yaml is not updated by the installer; consider adding:"
     # shellcheck disable=SC2001
     sed 's/^/    /' <<<"$lines"
 }
@@ -125,7 +125,7 @@ advise_on_options() {
     if keeps_record; then keys+=(DOMAIN PUBLIC_ADDRESS); fi
     for key in NODE "${keys[@]}"; do
         if [ -n "${GIVEN[$key]:-}" ] && ! yaml_has "$watcher" -F -- "${GIVEN[$key]}"; then
-            warn "$watcher is written once and lacks ${GIVEN[$key]}: write it there too"
+            warn "$watcher is not updated by the installer, and lacks ${GIVEN[$key]}: write it there too"
         fi
     done
     if [ -n "${CF_DNS_API_TOKEN:-}" ] && outrider_orders && ! keeps_record && ! watcher_has '^dns:'; then
@@ -140,6 +140,6 @@ advise_on_address() {
     if registry_travels; then remedy="sudo outrider node address $address"; fi
     if has_profile redis; then files+=("${SETTINGS[BOLABADEN_STATE]}"/{redis/redis,sentinel/sentinel}.conf); fi
     for file in "${files[@]}"; do
-        if [ -r "$ROOT$file" ] && ! grep -qF -- "$address" "$ROOT$file"; then warn "$ROOT$file is written once and lacks $address: $remedy"; fi
+        if [ -r "$ROOT$file" ] && ! grep -qF -- "$address" "$ROOT$file"; then warn "$ROOT$file is not updated by the installer, and lacks $address: $remedy"; fi
     done
 }

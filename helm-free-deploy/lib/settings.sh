@@ -68,7 +68,7 @@ explain() { # KEY
         ENTRY_POINTS) echo "the names of the entry points at ports 80 and 443, such as http,https" ;;
         REGISTRY) echo "peers or own" ;;
         DNS) echo "cloudflare or none" ;;
-        PUBLIC_ADDRESS) echo "the address at which visitors reach this node" ;;
+        PUBLIC_ADDRESS) echo "the address at which clients reach this node" ;;
         DOCKER_ADDRESS) echo "the IPv4 address that Docker gives the name host-gateway, or none" ;;
         OUTRIDER_IMAGE) echo "the name of a published image of outrider-edge" ;;
         OUTRIDER_BUILD) echo "auto, native or jvm" ;;

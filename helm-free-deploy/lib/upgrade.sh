@@ -48,7 +48,7 @@ interrupted_containers() {
 
 agree_to_interrupt() { # CONTAINERS
     local answer=no
-    say "$NODE cannot be taken out, and the upgrade stops $1 for some seconds"
+    say "$NODE cannot be drained, and the upgrade stops $1 for some seconds"
     if [ "$ANYWAY" = yes ] || [ "$DRY" = yes ]; then return; fi
     if [ -t 0 ]; then read -r -p "upgrade: go on? [y/N] " answer || true; fi
     if [[ ! $answer =~ ^[yY] ]]; then die "$NODE serves as before. To go on, run this again with --anyway"; fi

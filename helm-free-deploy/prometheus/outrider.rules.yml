@@ -91,7 +91,7 @@ groups:
         annotations:
           summary: '{{ $labels.backend }} of {{ $labels.service }} is down for every node.'
           description: >-
-            All nodes that can be scraped, and are not cut off, find {{ $labels.backend }} (node {{ $labels.node }}) of
+            All nodes that can be scraped, and are not isolated, find {{ $labels.backend }} (node {{ $labels.node }}) of
             {{ $labels.service }} dead.
           runbook: docs/reference/metrics.md#outriderbackenddowneverywhere
 
@@ -122,7 +122,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.backend }} of {{ $labels.service }} fails the requests of visitors.'
+          summary: '{{ $labels.backend }} of {{ $labels.service }} fails client requests.'
           description: >-
             {{ $labels.backend }} of {{ $labels.service }} passes its check, but fails requests that another copy serves.
             {{ $value }} node(s) have taken it out.
@@ -135,9 +135,9 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: 'Visitors of {{ $labels.service }} get errors on {{ $value }} node(s).'
+          summary: 'Clients of {{ $labels.service }} get errors on {{ $value }} node(s).'
           description: >-
-            The checks of {{ $labels.service }} pass, but the requests of visitors fail, and no backend does better.
+            The checks of {{ $labels.service }} pass, but client requests fail, and no backend does better.
           runbook: docs/reference/metrics.md#outridersitefailing
 
       - alert: OutriderServicePanic
@@ -171,7 +171,7 @@ groups:
         annotations:
           summary: 'The certificate of {{ $labels.backend }} ends in {{ $value | humanizeDuration }}.'
           description: >-
-            {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} shows a certificate that visitors are about to
+            {{ $labels.backend }} (node {{ $labels.node }}) of {{ $labels.service }} shows a certificate that clients are about to
             refuse, or refuse already.
           runbook: docs/reference/metrics.md#outridercertificateabouttoexpire
 
@@ -193,7 +193,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
-          description: The proxy of {{ $labels.instance }} shows a certificate that visitors are about to refuse, or refuse already.
+          description: The proxy of {{ $labels.instance }} shows a certificate that clients are about to refuse, or refuse already.
           runbook: docs/reference/metrics.md#outrideredgecertificateabouttoexpire
 
   - name: outrider.node
@@ -213,7 +213,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.instance }} seems to be cut off from all others.'
+          summary: '{{ $labels.instance }} seems to be isolated from all other nodes.'
           description: No other host answers {{ $labels.instance }}; its verdicts on backends elsewhere stay as they were.
           runbook: docs/reference/metrics.md#outridernodeisolated
 
@@ -243,7 +243,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} does not reach the store of the peers.'
-          description: For two minutes {{ $labels.instance }} could not read or write the store that the peers are heard through; it checks every backend itself.
+          description: For two minutes {{ $labels.instance }} could not read or write the peers' shared store; it checks every backend itself.
           runbook: docs/reference/metrics.md#outriderpeerstoredown
 
       - alert: OutriderPeersDisagree
@@ -373,7 +373,7 @@ groups:
         annotations:
           summary: 'HAProxy on {{ $labels.instance }} was not reloaded.'
           description: >-
-            What was written for the HAProxy of {{ $labels.instance }} was not made live, or was not proven to be; where it failed
+            The configuration for the HAProxy of {{ $labels.instance }} was not loaded, or the reload was not confirmed; where it failed
             the file before is back.
           runbook: docs/reference/metrics.md#outriderreloadfailed
 
@@ -401,5 +401,5 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.master }} has no primary on {{ $labels.instance }}.'
-          description: No server of {{ $labels.master }} is proven to be the primary, so {{ $labels.instance }} sends sessions to none.
+          description: No server of {{ $labels.master }} is confirmed as the primary, so {{ $labels.instance }} sends sessions to none.
           runbook: docs/reference/metrics.md#outridernoprimaryoffered

@@ -41,7 +41,7 @@ survey_members() {
     for member in $(members_but "${SETTINGS[NODE],,}"); do
         name=${member%%=*}
         if ! reach "$member"; then
-            warn "ssh does not get to $name, which is left out: $(why_no_connection)"
+            warn "ssh cannot connect to $name, which is left out: $(why_no_connection)"
             LEFT_OUT[$name]="when 'sudo ssh root@${member#*=} true' works, run this again"
             continue
         fi

@@ -29,7 +29,7 @@ check_traefiks_directory() {
     fi
     if stored_facts | grep -xF "DIRECTORY=$path" >/dev/null; then return; fi
     while IFS= read -r file; do
-        fail "$file is not of this node, and Outrider would overwrite it" "rename or delete that file"
+        fail "$file was not written by this node, and Outrider would overwrite it" "rename or delete that file"
     done < <(find -H "$path" "${OUTRIDERS_FILES[@]}" ! -empty 2>/dev/null)
 }
 

@@ -93,7 +93,7 @@ say_how_to_add() { # IMAGES HOW IT STARTS
     if ! has_same_processor; then step "its processor is ${HOST[processor]}: there, $(how_to_get_image)"; fi
     step "write it into services.yaml, and bring it that file and the fleet's secrets"
     if [ "$HAS_EDITS" = yes ]; then step "bring it your edits of this node's settings, as 'outrider apply' does"; fi
-    if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no login, take its logs at $(loki_host):3100"; fi
+    if [ -n "${GIVEN[LOKI_URL]:-}" ]; then step "have Loki, which has no authentication, take its logs at $(loki_host):3100"; fi
     step "$2"
     step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
     say_traefik_restarts "${NEW[NODE_ADDRESS]}" "$(address_of "${NEW[NODE]}" | grep -vxF "${NEW[NODE_ADDRESS]}")" "${NEW[NODE]}"
@@ -126,7 +126,7 @@ await_peer() { # NAME
         if is_heard; then return; fi
         sleep 0.5
     done
-    fail "${SETTINGS[NODE]} does not hear $1" "sudo outrider peers says why; then run this again"
+    fail "${SETTINGS[NODE]} does not reach the Outrider of $1" "sudo outrider peers says why; then run this again"
 }
 
 await_new_node() { # TARGET
@@ -159,7 +159,7 @@ add_node() { # TARGET
     await_new_node "$1"
     check_way_to_loki "$1"
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
-    if [ "${NEW[DNS]:-}" = none ] && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "visitors come to it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
+    if [ "${NEW[DNS]:-}" = none ] && ! has_dns "$WORK/nodes/${NEW[NODE]}/merged"; then say "clients reach it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
     pass_on_traefik_reports "${others[@]}"
     pass_on_traefik_report "${NEW[NODE]}" "$WORK/start"
 }

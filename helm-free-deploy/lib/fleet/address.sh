@@ -139,7 +139,7 @@ address_node() { # ADDRESS
     reach_living_members "${SETTINGS[NODE]}"
     others=("${LIVING[@]}")
     if [ "$(node_count)" -gt 1 ] && [ ${#others[@]} -eq 0 ]; then
-        fail "ssh gets to no other node" "see that root can log in to them from this host; in WireGuard's files they need $new first"
+        fail "ssh cannot connect to any other node" "see that root can log in to them from this host; in WireGuard's files they need $new first"
     fi
     check_links "$former" "$new" "${others[@]}"
     end_if_failed

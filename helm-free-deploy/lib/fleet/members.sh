@@ -20,7 +20,7 @@ check_fleet() {
     fi
     command -v ssh >/dev/null || die "no program ssh: sudo apt install openssh-client"
     outrider status --live &>/dev/null || die "Outrider does not run on this host: sudo $BUNDLE/bootstrap.sh starts it"
-    MEMBERS=$(registry_members) || die "services.yaml has a mistake, see above; correct it first"
+    MEMBERS=$(registry_members) || die "services.yaml has an error, see above; correct it first"
     [[ $MEMBERS =~ $(pattern_of NODES) ]] || die "each node in $(registry_file) needs an IP address, and there are: $MEMBERS"
     is_member "${SETTINGS[NODE]}" || die "$(registry_file) does not name this node, expected ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]} under nodes"
 }
@@ -31,7 +31,7 @@ check_own_entry() {
     local address
     address=$(address_of "${SETTINGS[NODE]}")
     [ "${address:-${SETTINGS[NODE_ADDRESS]}}" = "${SETTINGS[NODE_ADDRESS]}" ] ||
-        die "$(registry_file) has this node at $address, and node.env at ${SETTINGS[NODE_ADDRESS]}: sudo outrider node address ADDRESS mends both"
+        die "$(registry_file) has this node at $address, and node.env at ${SETTINGS[NODE_ADDRESS]}: sudo outrider node address ADDRESS fixes both"
 }
 
 is_member() { [[ " $MEMBERS" == *" $1="* ]]; } # NAME
@@ -53,7 +53,7 @@ is_drained_for() { grep -qxF "DRAINED=$1" <<<"$NODE_STATE"; } # REASON
 reach_members() { # NAME
     local member
     for member in $(members_but "${SETTINGS[NODE]}" "$1"); do
-        reach "$member" || warn "ssh does not get to ${member%%=*}: $(why_no_connection)"
+        reach "$member" || warn "ssh cannot connect to ${member%%=*}: $(why_no_connection)"
     done
 }
 
@@ -69,7 +69,7 @@ reach_living_members() { # NAME
             on "$(target_of "$member")" test -e "$BUNDLE/lib/moving.sh" </dev/null ||
                 fail "${member%%=*} has scripts that cannot follow a new address" "sudo outrider upgrade"
         elif ask_about "${member%%=*}" && is_heard; then
-            fail "ssh does not get to ${member%%=*}: $(why_no_connection)" "see that 'sudo ssh $(target_of "$member") true' works"
+            fail "ssh cannot connect to ${member%%=*}: $(why_no_connection)" "see that 'sudo ssh $(target_of "$member") true' works"
         else
             warn "${member%%=*} does not answer. When it is back, run there: sudo outrider node sync"
         fi
@@ -99,7 +99,7 @@ sync_here() { # AWAITED SENTINELS ALSO TRUSTED ADDRESS
     local until=$((SECONDS + 30))
     [[ -z $3 || $3 =~ $(pattern_of NODE_ADDRESS) ]] || die "--trust is '$3', expected an IP address"
     while true; do
-        MEMBERS=$(registry_members) || die "services.yaml has a mistake, see above; correct it first"
+        MEMBERS=$(registry_members) || die "services.yaml has an error, see above; correct it first"
         if has_arrived "$1"; then break; fi
         [ $SECONDS -lt $until ] || die "the changed services.yaml does not arrive at ${SETTINGS[NODE]}: sudo outrider status says why"
         sleep 0.5

@@ -59,7 +59,7 @@ judge_link() { # FROM TO ADDRESS NEEDED UNREACHABLE PORTS
         if [ "$4" = yes ]; then
             fail "$1 does not reach $2 at $3, port $port: $why" "let the firewalls pass TCP 80, 443 and 9180 between the nodes; see docs/hosts.md#a-private-network"
         else
-            warn "$1 does not reach $2 at $3, port $port: $why. Visitors' requests will go by way of another node"
+            warn "$1 does not reach $2 at $3, port $port: $why. Client requests will be relayed through another node"
         fi
     done <<<"$5"
 }

@@ -26,7 +26,7 @@ meet_host() { # TARGET
     local line facts
     check_target "$1"
     if ! connect "$1"; then
-        fail "ssh does not get to $1: $(why_no_connection)" "see that 'sudo ssh $1 true' works, for example by ssh-copy-id"
+        fail "ssh cannot connect to $1: $(why_no_connection)" "see that 'sudo ssh $1 true' works, for example by ssh-copy-id"
         exit 1
     fi
     if ! facts=$(call_on "$1" describe_host "${SETTINGS[NODE_ADDRESS]}" "$BUILD_FORMAT" "$BUNDLE" </dev/null) || [[ $facts != *user=0* ]]; then

@@ -37,7 +37,7 @@ drain_node() { # NAME ALIVE
 withdraw_record() { # NAME ALIVE
     outrider dns withdraw "$1" || step_failed "the DNS record of $1 stays"
     if [ "$2" = yes ] && [ "$NOW" = no ]; then
-        say "waiting $RECORD_SECONDS s for visitors that still have its address"
+        say "waiting $RECORD_SECONDS s for clients that have cached its address"
         sleep $RECORD_SECONDS
     fi
 }
@@ -50,7 +50,7 @@ erase_node() { # NAME
 }
 
 say_how_to_remove() { # NAME ALIVE REACHED
-    say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) remove $1$(if [ "$2" = no ]; then echo ", which is not heard"; fi):"
+    say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) remove $1$(if [ "$2" = no ]; then echo ", which is unreachable"; fi):"
     if is_member "$1"; then
         step "drain it$(if has_profile redis; then echo ", and move Redis' primary if it has that"; fi)"
         if watcher_has '^dns:'; then step "withdraw its DNS record"; fi
@@ -85,7 +85,7 @@ uninstall_there() { # NAME
 # Only a node whose Outrider runs can hand the primary over.
 check_primary() { # NAME=ADDRESS
     if has_profile redis && [ "$(sentinel_says ip)" = "${1#*=}" ]; then
-        die "nothing was changed: ${1%%=*} is not heard, and still has Redis' primary. Start its Outrider, or choose another primary:" \
+        die "nothing was changed: ${1%%=*} is unreachable, and still has Redis' primary. Start its Outrider, or choose another primary:" \
             "see docs/troubleshooting.md#only-one-node-is-left"
     fi
 }
@@ -133,6 +133,6 @@ remove_node() { # WORD
     if is_beside; then say "take its address out of proxyProtocol.trustedIPs of your Traefik on each node"; fi
     if ! watcher_has '^dns:'; then say "take its address out of the DNS records of ${SETTINGS[DOMAIN]}, if you have not done so"; fi
     if [ $reached = no ]; then
-        warn "ssh did not get to $name, which still has the fleet's secrets. If it comes back, run there: sudo outrider uninstall --force"
+        warn "ssh could not connect to $name, which still has the fleet's secrets. If it comes back, run there: sudo outrider uninstall --force"
     fi
 }

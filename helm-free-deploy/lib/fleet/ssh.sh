@@ -98,7 +98,7 @@ share_target() { # NAME [TARGET]
     write_target "$@"
     for name in "${!REACHED[@]}"; do
         if [ "$name" = "$1" ]; then continue; fi
-        call_on "${REACHED[$name]}" write_target "$@" </dev/null || warn "$name has not learnt how ssh gets to $1, see above"
+        call_on "${REACHED[$name]}" write_target "$@" </dev/null || warn "$name could not save the ssh address of $1, see above"
     done
 }
 

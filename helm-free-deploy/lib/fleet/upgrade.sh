@@ -56,7 +56,7 @@ survey_fleet() {
     check_version
     for member in $(members_but "$NODE"); do
         if ! reach "$member"; then
-            warn "ssh does not get to ${member%%=*}, which is left out: $(why_no_connection)"
+            warn "ssh cannot connect to ${member%%=*}, which is left out: $(why_no_connection)"
             continue
         fi
         meet_host "$(target_of "$member")"
@@ -76,7 +76,7 @@ check_identity() { # NAME=ADDRESS
 upgrade_fleet() { # OPTION OF upgrade.sh...
     local member well=no
     MEMBERS=${SETTINGS[NODES],,} NODE=${NODE,,}
-    if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: services.yaml has a mistake, see above"; fi
+    if registry_travels; then MEMBERS=$(registry_members) || die "nothing was changed: services.yaml has an error, see above"; fi
     survey_fleet
     if is_well; then well=yes; fi
     bash "$HERE/upgrade.sh" "$@" 8>&- 9<&-

@@ -58,7 +58,7 @@ function peerView(peer) {
   const words = [STATES[peer.state]];
   if (peer.state === "down") words.push(peer.last_seen ? `last seen ${ago(peer.last_seen)}` : "not seen yet", peer.reason);
   if (peer.in_step === false) words.push(`! runs another version of services.yaml, ${peer.registry}`);
-  if (peer.isolated) words.push(`! seems to be cut off: ${peer.isolated}`);
+  if (peer.isolated) words.push(`! seems to be isolated: ${peer.isolated}`);
   const lost = Object.entries(peer.sees).filter(([, up]) => !up).map(([other]) => short(other));
   if (peer.up && lost.length > 0) words.push(`! does not reach ${lost.join(", ")}`);
   return words.filter(Boolean).join("; ");

@@ -35,9 +35,8 @@ record Decision(Candidate server, ServerRule rule) {
 
     ServerPlan serveAsLastResort() {
         if (!server.isHeld()) {
-            return ready(
-                    "down, and stays in service: no other backend can serve, and our check has never passed, so that it may be wrong; "
-                            + server.evidence());
+            return ready("down, and stays in service: no other backend can serve, and Outrider's health check has"
+                    + " never passed, so the check may be wrong; " + server.evidence());
         }
         String why = server.pool().heldServe() ? "serves because no other backend" : "stands by because no other peer";
         return ready((server.isEjected() ? "ejected, " : "flapping, ") + why + " is up: " + server.evidence());

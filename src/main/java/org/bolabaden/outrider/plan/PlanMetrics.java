@@ -102,8 +102,8 @@ public record PlanMetrics(
                 one -> one.in(out).is(one.served().weights(one.server()).now()));
         out.gauge(
                 "outrider_backend_state",
-                "1 for the administrative state that the plan gives the backend, for held while it is held for"
-                        + " flapping, and for absent while its node has no container of it.");
+                "1 for the backend's administrative state; held means kept down for flapping, and absent"
+                        + " that its node has no container for it.");
         for (OneBackend one : backends) {
             one.in(out).label("state", one.server().admin().word()).is(1);
             for (BackendVerdict.Status special : List.of(BackendVerdict.Status.HELD, BackendVerdict.Status.ABSENT)) {
@@ -132,14 +132,14 @@ public record PlanMetrics(
 
     /** Writes the series that come from checks. A backend without a check result has none. */
     private static void checks(MetricsWriter out, List<OneBackend> backends, Instant now) {
-        out.counter("outrider_backend_transitions_total", "Changes of the backend's verdict, by what it became.");
+        out.counter("outrider_backend_transitions_total", "Changes of the backend's health, by new state.");
         backends.forEach(one -> one.known().map(BackendHealth::transitions).ifPresent(edges -> {
             one.in(out).label("to", "up").is(edges.up());
             one.in(out).label("to", "down").is(edges.down());
         }));
         out.gauge(
                 "outrider_backend_flap_penalty",
-                "What is left of the backend's penalty for coming and going; 1000 a change.");
+                "The backend's current flap penalty; each change of its health adds 1000.");
         backends.forEach(one -> one.known()
                 .map(known -> known.flap().penalty(now))
                 .filter(left -> left > 0)

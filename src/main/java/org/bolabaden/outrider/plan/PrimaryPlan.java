@@ -49,9 +49,9 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
             case Primary.Offered offered -> out(backend, "replica", "the primary is " + name(offered));
             case Primary.Unknown unknown
             when unknown.serving().contains(backend.id()) && down(backend).isEmpty() ->
-                ready(backend, "was serving, and stays until a primary is proven: " + unknown.reason());
-            case Primary.Unknown unknown -> out(backend, "not proven to be the primary", unknown.reason());
-            case Primary.Withheld withheld -> out(backend, "no primary is offered", withheld.reason());
+                ready(backend, "was serving, and stays until a primary is confirmed: " + unknown.reason());
+            case Primary.Unknown unknown -> out(backend, "not confirmed as the primary", unknown.reason());
+            case Primary.Withheld withheld -> out(backend, "no primary is confirmed", withheld.reason());
         };
     }
 

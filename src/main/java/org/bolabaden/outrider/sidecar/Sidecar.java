@@ -62,7 +62,7 @@ class Sidecar {
         ThreadWatchdog watch = new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, StageLoop.EVENT_LOOP, vertx));
         watchdog = Optional.of(watch);
         Gauge.builder("outrider.threads.stuck", watch, now -> now.faults().size())
-                .description("Threads of this sidecar that stand still.")
+                .description("Threads of this sidecar that are stuck.")
                 .register(meters);
         systemd = SystemdNotifier.start(stages, watch);
     }

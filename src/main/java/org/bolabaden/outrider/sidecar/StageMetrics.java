@@ -65,7 +65,7 @@ final class StageMetrics {
                         "outrider.isolated",
                         stages.health(),
                         health -> health.isolation().isPresent() ? 1 : 0)
-                .description("1 while this node seems to be cut off from all others.")
+                .description("1 while this node seems to be isolated from all other nodes.")
                 .register(meters);
         Gauge.builder(
                         "outrider.drains",
@@ -77,7 +77,7 @@ final class StageMetrics {
                         "outrider.probes.postponed",
                         engine,
                         now -> now.statistics().postponed())
-                .description("Times a check was put off for want of a descriptor or a process.")
+                .description("Health checks postponed for lack of a file descriptor or a process.")
                 .register(meters);
     }
 }

@@ -202,7 +202,7 @@ class ApiTlsIT {
                         .getParent(),
                 "status");
         assertThat(elsewhere.exit()).isEqualTo(2);
-        assertThat(elsewhere.err()).contains("another certificate than that of api.tls.certificate_file");
+        assertThat(elsewhere.err()).contains("its certificate differs from api.tls.certificate_file");
     }
 
     @Test

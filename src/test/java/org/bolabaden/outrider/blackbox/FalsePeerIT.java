@@ -122,7 +122,7 @@ class FalsePeerIT {
     void whoeverAnswersInThePlaceOfAPeerGetsNoTokenAndDrainsNothing() throws IOException {
         answer = question -> send(question, 401, "{}");
         start(one, "n1", "n2", listen(), withToken());
-        awaitReason("it wants the token itself, as an earlier release of Outrider does");
+        awaitReason("the peer wants the raw token, as earlier Outrider releases do");
 
         answer = question -> send(question, 200, DRAINING);
         awaitReason("does not prove that it knows the token");
@@ -157,7 +157,7 @@ class FalsePeerIT {
         heard.clear();
         listen(port);
 
-        awaitReason("it wants the token itself");
+        awaitReason("the peer wants the raw token");
         assertThat(heard).isNotEmpty().noneMatch(question -> question.contains(TOKEN));
     }
 

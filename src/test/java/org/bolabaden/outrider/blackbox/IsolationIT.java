@@ -101,7 +101,7 @@ class IsolationIT {
         assertThat(metrics()).containsPattern("(?m)^outrider_isolated 1");
         JsonNode status = sidecar.get("/api/v1/status").json();
         assertThat(status.path("status").asText()).isEqualTo("degraded");
-        assertThat(status.path("isolation").path("reason").asText()).contains("seems to be cut off");
+        assertThat(status.path("isolation").path("reason").asText()).contains("seems to be isolated");
         Sidecar.Answer ready = sidecar.get("/health/ready");
         assertThat(ready.status()).isEqualTo(200);
         assertThat(ready.body()).containsPattern("\"isolated\": ?true");

@@ -66,7 +66,9 @@ class NodeCommandIT {
         Artefact.Ended erased = Artefact.runIn(directory, "node", "erase", "birch");
 
         assertThat(erased.exit()).isEqualTo(2);
-        assertThat(erased.err()).contains("services.yaml:3:", "is no node").hasLineCount(1);
+        assertThat(erased.err())
+                .contains("services.yaml:3:", "is not a known node")
+                .hasLineCount(1);
         assertThat(file).hasContent(text);
     }
 

@@ -109,7 +109,7 @@ class RedeployIT {
             assertThat(command.join())
                     .satisfies(ended -> assertThat(ended.out()).isEqualTo("replaced\n"))
                     .satisfies(ended -> assertThat(ended.err())
-                            .contains("site is out here; visitors go to node2", "site answers, and is back"))
+                            .contains("site is drained on this node; clients go to node2", "site answers, and is back"))
                     .returns(0, Artefact.Ended::exit);
             load.stop();
             assertThat(load.failures(Set.of("n1", "n2"))).isEmpty();
@@ -155,7 +155,7 @@ class RedeployIT {
         assertThat(failed.exit()).isEqualTo(7);
         assertThat(failed.err()).contains("failed with exit code 7", "site answers, and is back");
         assertThat(missing.exit()).isEqualTo(2);
-        assertThat(missing.err()).contains("the container is as it was", "no-such-program");
+        assertThat(missing.err()).contains("the container was not changed", "no-such-program");
         assertThat(drains()).isEmpty();
     }
 
@@ -256,7 +256,7 @@ class RedeployIT {
         process.toHandle().destroy();
         process.waitFor();
 
-        assertThat(said).content().contains("stopped before it was known", "outrider undrain site/node1:");
+        assertThat(said).content().contains("interrupted before the health of", "outrider undrain site/node1:");
         assertThat(drains()).contains("redeploy");
     }
 }

@@ -35,7 +35,7 @@ class RedisDataLossIT {
             site.sidecar.awaitEvent("sessions_cut", event -> true);
 
             assertThatIOException().isThrownBy(() -> session.ask("INCR", "written"));
-            assertThat(Artefact.runIn(directory, "explain", "redis-main").out()).contains("seems cut off");
+            assertThat(Artefact.runIn(directory, "explain", "redis-main").out()).contains("seems isolated");
             others.forEach(ServerProcess::thaw);
             site.awaitWriteTo(site.redis(1));
         }

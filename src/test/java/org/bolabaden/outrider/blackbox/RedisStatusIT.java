@@ -27,7 +27,7 @@ class RedisStatusIT {
             site.redis(1).kill();
 
             awaitStatus(site, "no replica is eligible");
-            assertThat(Artefact.runIn(directory, "status").out()).contains("no failover of redis-main comes");
+            assertThat(Artefact.runIn(directory, "status").out()).contains("the failover of redis-main is stalled");
         }
     }
 

@@ -139,7 +139,7 @@ class ResilienceIT {
                 .until(() -> sidecar.backend(good.endpoint())
                         .path("reason")
                         .asText()
-                        .contains("our check has never passed"));
+                        .contains("Outrider's health check has never passed"));
         good.wake();
         awaitOnlyGood();
     }

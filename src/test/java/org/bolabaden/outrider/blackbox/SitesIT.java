@@ -156,7 +156,7 @@ class SitesIT {
     @Test
     void haproxyLetsVisitorsWaitForABusyBackendAndAnswersWithOurPage() {
         if (isTraefik()) {
-            assertThat(warnings).contains("max_sessions: is HAProxy's", "error_pages: are HAProxy's");
+            assertThat(warnings).contains("max_sessions: works only in HAProxy", "error_pages: work only in HAProxy");
             return;
         }
         long began = System.nanoTime();
@@ -195,7 +195,7 @@ class SitesIT {
     void aFileOfLoginsThatIsMissingLetsNobodyInAndIsToldOf() {
         assertThat(node.get("locked.example.org/", "-u", "nobody:")).endsWith(" 401");
         assertThat(warnings)
-                .contains("no such file; all clients are refused", "users:3: is no login")
+                .contains("no such file; all clients are refused", "users:3: is not a user and password hash")
                 .doesNotContain("in the clear", SECRET);
         node.sidecar.awaitEvent("login_unusable", event -> event.toString().contains("no such file"));
     }
@@ -385,8 +385,8 @@ class SitesIT {
                     .isEqualTo("127.0.0.5 200");
             assertThat(warnings)
                     .contains(
-                            "clients.example.org.https.options: are Traefik's",
-                            "mine.example.org.middlewares: are Traefik's");
+                            "clients.example.org.https.options: work only in Traefik",
+                            "mine.example.org.middlewares: work only in Traefik");
         }
     }
 

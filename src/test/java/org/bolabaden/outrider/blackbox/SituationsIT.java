@@ -368,7 +368,7 @@ class SituationsIT {
 
         network.unplug("node1");
 
-        reader.findsOnTop("down", "node1 is cut off").reads("#matrix tbody", "? unknown");
+        reader.findsOnTop("down", "node1 is isolated").reads("#matrix tbody", "? unknown");
         assertThat(reader.page().locator("#matrix").innerText()).doesNotContain("serves");
         assertThat(outrider("status", "--all").out()).containsPattern("10.99.0.11:8080 +unknown");
     }

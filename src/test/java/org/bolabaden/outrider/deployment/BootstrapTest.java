@@ -160,7 +160,7 @@ class BootstrapTest {
         node.edit(node.etc().resolve("node.env"), "127.0.0.1", "10.8.0.1");
 
         assertThat(Bootstrapped.run(directory, Map.of()).said())
-                .contains("watcher.yaml is written once and lacks 10.8.0.1");
+                .contains("watcher.yaml is not updated by the installer, and lacks 10.8.0.1");
     }
 
     @Test

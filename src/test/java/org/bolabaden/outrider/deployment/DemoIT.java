@@ -138,7 +138,7 @@ class DemoIT {
         assertThat(withoutMeasurements(printed()))
                 .contains(withoutMeasurements(shown("tour").getFirst()), withoutMeasurements(shown.getFirst()));
         assertThat(printed())
-                .contains("node2 serves all visitors", "4 steps passed")
+                .contains("node2 serves all clients", "4 steps passed")
                 .containsPattern(" [1-9]\\d* of \\d+ writes failed");
         assertThatTheVisitorsWereTimed();
         String elected = printed().replaceFirst("(?s).*node(\\d) takes all writes.*", "$1");
@@ -179,7 +179,7 @@ class DemoIT {
         assertThat(printed())
                 .startsWith("demo: no Traefik 3 is on the PATH")
                 .contains("dozzle.local  via node1: node3        via node2: node3        via node3: node3")
-                .contains("Its weight in HAProxy fell", "node2 serves all visitors")
+                .contains("Its weight in HAProxy fell", "node2 serves all clients")
                 .doesNotContain("died", "Ctrl-C");
         assertThatTheVisitorsWereTimed();
         assertThat(withoutMeasurements(printed()))

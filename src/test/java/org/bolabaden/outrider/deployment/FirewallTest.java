@@ -149,13 +149,13 @@ class FirewallTest {
             assertThat(String.join(" and ", refusedPorts())).as("the kernel").isEqualTo(firewall.closes());
             if (firewall.closes().isEmpty()) {
                 assertThat(said)
-                        .contains("no firewall of this host keeps visitors out")
+                        .contains("no firewall of this host blocks clients")
                         .doesNotContain("closes TCP");
             } else {
                 assertThat(said)
                         .containsOnlyOnce("the firewall closes TCP " + firewall.closes() + " over IPv4")
                         .contains(firewall.script().replaceFirst("(?s) .*", "").replace("-nft", ""))
-                        .doesNotContain("keeps visitors out");
+                        .doesNotContain("blocks clients");
             }
         } finally {
             removeFirewalls();

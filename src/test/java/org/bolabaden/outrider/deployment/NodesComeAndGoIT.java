@@ -177,7 +177,7 @@ class NodesComeAndGoIT {
                 .until(() -> first.tries("outrider peers").exit() == 1);
 
         assertThat(first.sh("outrider node remove 10.99.0.13"))
-                .contains("which is not heard", "nodes left: 1", "still has the fleet's secrets");
+                .contains("which is unreachable", "nodes left: 1", "still has the fleet's secrets");
 
         assertForgotten("10.99.0.13", first);
     }

@@ -158,7 +158,7 @@ class OwnersChangesTest {
         Bootstrapped.first(directory, Map.of());
 
         assertThat(again("--email", "other@example.org").said())
-                .contains("watcher.yaml is written once and lacks other@example.org");
+                .contains("watcher.yaml is not updated by the installer, and lacks other@example.org");
     }
 
     @Test

@@ -59,7 +59,11 @@ class PublicAddressTest {
                 .said();
 
         assertThat(said)
-                .contains("2001:db8::1 is a public address", "9180: ", "26379: ", "3100: Loki, which has no login")
+                .contains(
+                        "2001:db8::1 is a public address",
+                        "9180: ",
+                        "26379: ",
+                        "3100: Loki, which has no authentication")
                 .contains("node2.example.org has the public address 2001:db8::2");
     }
 

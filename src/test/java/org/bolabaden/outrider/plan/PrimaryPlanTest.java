@@ -113,7 +113,7 @@ class PrimaryPlanTest {
                 new Situation().primary(unknown(TWO)).unverified(TWO).up(HERE, THREE);
 
         assertThat(ready(situation)).containsExactly(TWO.id());
-        assertThat(situation.server(HERE).reason()).isEqualTo("not proven to be the primary; no sentinel has answered");
+        assertThat(situation.server(HERE).reason()).isEqualTo("not confirmed as the primary; no sentinel has answered");
         assertThat(ready(new Situation().primary(unknown(TWO)).down(TWO).up(HERE)))
                 .isEmpty();
         assertThat(ready(new Situation().withPrimary().up(HERE, TWO))).isEmpty();
@@ -126,7 +126,7 @@ class PrimaryPlanTest {
                 .up(HERE, TWO);
 
         assertThat(ready(situation)).isEmpty();
-        assertThat(situation.server(HERE).reason()).isEqualTo("no primary is offered; node2:80 may be stale");
+        assertThat(situation.server(HERE).reason()).isEqualTo("no primary is confirmed; node2:80 may be stale");
     }
 
     @Test

@@ -79,7 +79,7 @@ final class PeerFetches {
         List<KeyedCertificate> sent = CertificateText.read(
                 peers.fetch(offer.peer(), offer.certificate().fingerprint()));
         if (sent.size() != 1 || !sent.getFirst().facts().equals(offer.certificate())) {
-            throw new UnusableCertificateException("it sent another certificate than the one that it offers");
+            throw new UnusableCertificateException("it sent a different certificate than it had announced");
         }
         held.take(sent.getFirst(), now);
     }

@@ -103,7 +103,7 @@ final class ProxyDelivery {
         } catch (IOException failed) {
             return Optional.of(new CertificateFault(
                     "haproxy.socket",
-                    "HAProxy does not take a certificate",
+                    "HAProxy rejects a certificate",
                     String.valueOf(failed.getMessage()),
                     "Give its socket 'level admin', or reload HAProxy, which then reads " + haproxy.get() + "."));
         }

@@ -121,8 +121,8 @@ public final class DuplicateNodeNames {
     private static SetPlan step(ZoneRecord record, OwnerCheck question, Instant now, Duration wait) {
         String address = record.address().getHostAddress();
         String name = record.mark().node().orElseThrow();
-        String doubt =
-                "the record of " + address + " has this node's name too, and goes unless another machine claims it";
+        String doubt = "the DNS record for " + address
+                + " is tagged with this node's name too, and will be removed unless another machine claims it";
         if (question.asked().filter(since -> !now.isBefore(since.plus(wait))).isPresent()) {
             return SetPlan.changing(
                     record.key(),

@@ -44,13 +44,16 @@ public final class HaproxyMetrics implements ApplierListener {
         String reloads = "Reloads of HAProxy, by result; a success is proven on the new worker.";
         reloaded = counter(registry, "outrider.haproxy.reloads", reloads, "result", "success");
         notReloaded = counter(registry, "outrider.haproxy.reloads", reloads, "result", "failure");
-        drift = counter(registry, "outrider.haproxy.drift", "Settings found changed by others and corrected.");
-        String help = "Signs in HAProxy's counters that had a backend checked at once.";
+        drift = counter(
+                registry,
+                "outrider.haproxy.drift",
+                "HAProxy server settings that were changed outside Outrider and reverted.");
+        String help = "Immediate health checks triggered by HAProxy's counters.";
         for (PassiveCheckSignal signal : PassiveCheckSignal.values()) {
             suspicions.put(signal, counter(registry, "outrider.haproxy.suspicions", help, "signal", signal.word()));
         }
         applied = Timer.builder("outrider.apply")
-                .description("From the verdict until HAProxy is seen to follow it.")
+                .description("Time from a change of a backend's health until HAProxy has applied it.")
                 .serviceLevelObjectives(
                         Duration.ofNanos(500_000),
                         Duration.ofMillis(1),

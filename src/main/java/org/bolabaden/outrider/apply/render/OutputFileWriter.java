@@ -71,7 +71,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
             reports.once(
                     output,
                     Event.info("output_adopted")
-                            .reason(output + ": is written by Outrider from now on; what it had is " + where));
+                            .reason(output + ": is written by Outrider from now on; its previous content is " + where));
         } else {
             reports.once(
                     output,

@@ -62,7 +62,7 @@ final class OutputSecrets {
                                 Stream.concat(
                                         OF_HOP.stream(), Stream.of(model.hop().key()))),
                         found(
-                                "values that routers' rules ask for",
+                                "header or query values from router rules",
                                 text,
                                 rules(model)
                                         .flatMap(rule ->

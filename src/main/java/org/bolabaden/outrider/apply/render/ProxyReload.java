@@ -225,7 +225,7 @@ record ProxyReload(
             undone = "the old file could not be put back (" + ErrorText.words(fault) + ")";
         }
         String kept = copy.map(path -> ", the refused text is kept as " + path).orElse("");
-        String whole = rendered.output() + ": was not made live: " + reason + "; " + undone + kept;
+        String whole = rendered.output() + ": was not applied: " + reason + "; " + undone + kept;
         reports.finish(OutputResult.notReloaded(output.template(), whole), clock.instant());
     }
 

@@ -28,7 +28,7 @@ public final class RenderMetrics {
 
     void count(Template template, Result result) {
         Counter.builder("outrider.render")
-                .description("Templates rendered, by what became of the output.")
+                .description("Template renderings, by result.")
                 .tag("template", label(template))
                 .tag("result", result.word())
                 .register(registry)

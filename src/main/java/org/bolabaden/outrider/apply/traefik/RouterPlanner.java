@@ -313,7 +313,8 @@ final class RouterPlanner {
 
     private static String remedy(ForeignRouter router) {
         if (router.isGuessed()) {
-            return "Outrider cannot read that file, which may ask for a login; set traefik.api in watcher.yaml, or give the service in services.yaml middlewares: [] if the site is public";
+            return "Outrider cannot read that file, which may require authentication; set traefik.api in"
+                    + " watcher.yaml, or give the service in services.yaml middlewares: [] if the site is public";
         }
         if (!router.unknownKeys().isEmpty()) {
             return "Outrider does not know its key " + String.join(", ", router.unknownKeys())
@@ -321,7 +322,8 @@ final class RouterPlanner {
         }
         if (router.tcpGuard().isPresent()) {
             return "it has " + router.tcpGuard().get()
-                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml a login, or middlewares: [] if the site is public";
+                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml its"
+                    + " own authentication, or middlewares: [] if the site is public";
         }
         List<String> named = router.middlewares();
         return "to have Outrider serve it too, give the service in services.yaml middlewares: "

@@ -56,7 +56,7 @@ record RouterRanking(
                     .filter(router -> router.priority() >= HUGE)
                     .forEach(router -> note(
                             true,
-                            "may be served without its login or IP allowlist by " + router.shown()
+                            "may be served without its authentication or IP allowlist by " + router.shown()
                                     + ", whose priority is too high; expected one below " + HUGE));
             return new Rank(TraefikRouters.ABOVE_LABELS, true);
         }
@@ -65,7 +65,7 @@ record RouterRanking(
         if (isGuarded() && open.isPresent()) {
             note(
                     false,
-                    "has a login or IP allowlist in services.yaml that "
+                    "has authentication or an IP allowlist in services.yaml that "
                             + open.get().shown() + " lacks, so Outrider's router comes before it");
             int priority = open.get().priority() + 1;
             return new Rank(

@@ -87,7 +87,8 @@ public final class RunningTraefik implements TraefikBeside {
         this.changed = changed;
         this.events = events;
         this.keepsMemory = keepsMemory;
-        this.disk = new StateWriter(events, "which routers of Traefik protect a service, after a restart");
+        this.disk = new StateWriter(
+                events, "after a restart, the Traefik routers that protect a service would not be known");
         this.memory = TraefikMemory.read(settings.get().stateDir());
     }
 

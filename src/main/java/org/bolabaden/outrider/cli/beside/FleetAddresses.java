@@ -63,16 +63,17 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         if (AddressRange.parse(subnet.get())
                 .filter(parsed -> parsed.isWithin(AddressRange.PRIVATE))
                 .isEmpty()) {
-            throw refused("is no private network such as 10.8.0.0/24");
+            throw refused("is not a private network such as 10.8.0.0/24");
         }
         for (String node : nodes) {
             if (!isIn(node, range)) {
-                throw refused("lacks the node " + node);
+                throw refused("does not contain the node " + node);
             }
         }
         for (String gateway : traefik.gateways()) {
             if (isIn(gateway, range)) {
-                throw refused("has Docker's gateway " + gateway + ", which outside clients can have too");
+                throw refused("contains Docker's gateway " + gateway
+                        + ", which can also be the source address of external clients");
             }
         }
     }

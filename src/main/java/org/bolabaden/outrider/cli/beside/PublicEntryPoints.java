@@ -58,8 +58,8 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
             throws UnknownTraefikException {
         if (traefik.isInHostNetwork()) {
             if (!isAt(entryPoint.host(), address)) {
-                throw new UnknownTraefikException("the entry point " + entryPoint.name() + " listens at "
-                        + entryPoint.host() + " alone, and the other nodes come to " + address
+                throw new UnknownTraefikException("the entry point " + entryPoint.name() + " listens only on "
+                        + entryPoint.host() + ", but the other nodes connect to " + address
                         + ": give it the address :" + entryPoint.port());
             }
             return entryPoint.port();

@@ -15,7 +15,7 @@ record RequiredChangesText(TraefikContainer traefik, StaticConfiguration setting
         if (lacks.isEmpty()) {
             lines.add(
                     settings.changed()
-                            ? "That file lacks nothing, but it has changed since Traefik started: docker restart "
+                            ? "That file has all required settings, but it has changed since Traefik started: docker restart "
                                     + traefik
                             : "Nothing is missing.");
             return lines;

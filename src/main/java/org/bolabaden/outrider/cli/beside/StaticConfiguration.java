@@ -82,7 +82,7 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
                     file.changed().isAfter(traefik.started()));
         } catch (JsonProcessingException | YamlEngineException invalid) {
             // The parser's message would quote the file.
-            throw new UnknownTraefikException(traefik.onHost(path).orElse(path) + " is no valid "
+            throw new UnknownTraefikException(traefik.onHost(path).orElse(path) + " is not valid "
                     + (toml ? "TOML" : "YAML") + ": correct it before " + traefik + " restarts");
         }
     }

@@ -35,7 +35,7 @@ final class TraefikChoice {
         if (chosen.size() != 1) {
             throw new UnknownTraefikException("several containers of Traefik run ("
                     + traefiks.stream().map(TraefikContainer::name).sorted().collect(Collectors.joining(", "))
-                    + "): name the one for clients by --container");
+                    + "): choose the one that serves clients with --container");
         }
         return supported(chosen.getFirst());
     }

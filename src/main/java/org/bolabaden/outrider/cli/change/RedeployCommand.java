@@ -67,7 +67,7 @@ public final class RedeployCommand extends BaseCommand {
         List<String> alone = target.alone();
         boolean goOn = anyway || alone.isEmpty() || agreed(terminal, String.join(", ", alone));
         if (!goOn) {
-            terminal.say("nothing was changed; to go on without a question: --anyway");
+            terminal.say("nothing was changed; to skip the confirmation, add --anyway");
             return BAD_USAGE;
         }
         boolean throughTraefik =

@@ -70,7 +70,7 @@ record RedeployTarget(String name, List<ServiceJson.Service> services, List<Stri
         List<Candidate> meant = here.isEmpty() ? found : here;
         if (meant.size() > 1
                 && (!here.isEmpty() || left.backends(name, Set.of()).isEmpty())) {
-            throw new IOException("'" + name + "' could be " + names(meant) + ": say which");
+            throw new IOException("'" + name + "' is ambiguous, it matches " + names(meant) + ": name one of them");
         }
         List<ServiceJson.Service> named = meant.size() == 1 ? meant.getFirst().services() : List.of();
         List<String> leftOut = left.backends(

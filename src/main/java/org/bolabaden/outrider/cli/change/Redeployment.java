@@ -85,10 +85,10 @@ final class Redeployment {
                 // Clear the interrupt, which would close the connections that are still needed to talk to the sidecar.
                 boolean interrupted = Thread.interrupted() || failed instanceof InterruptedException;
                 if (begun) {
-                    printStillDrained("stopped before it was known whether " + name + " answers");
+                    printStillDrained("interrupted before the health of " + name + " was known");
                 } else {
                     undrain();
-                    terminal.say("stopped; the container is as it was");
+                    terminal.say("interrupted; the container was not changed");
                 }
                 if (interrupted && end.isAsked()) {
                     return BaseCommand.UNHEALTHY;
@@ -107,14 +107,14 @@ final class Redeployment {
                 continue;
             }
             if (before.containsKey(one)) {
-                terminal.say(one + " is drained already, and stays so");
+                terminal.say(one + " is already drained, and stays drained");
             } else if (!alone.contains(backend.service())) {
                 drain(one);
             }
         }
         if (!drained.isEmpty()) {
-            terminal.say(name + " is out here; visitors go to " + String.join(", ", target.others()));
-            ProgressMessage.during(terminal, "waiting until the last visitor has left", this::awaitEmpty);
+            terminal.say(name + " is drained on this node; clients go to " + String.join(", ", target.others()));
+            ProgressMessage.during(terminal, "waiting for open sessions to end", this::awaitEmpty);
         }
     }
 
@@ -132,7 +132,7 @@ final class Redeployment {
             if (!options.anyway() || !refused.isConflict()) {
                 throw refused;
             }
-            terminal.say(refused.getMessage() + "; going on all the same");
+            terminal.say(refused.getMessage() + "; continuing because of --anyway");
         }
     }
 
@@ -154,7 +154,7 @@ final class Redeployment {
             busy = busy();
         }
         busy.forEach(drain -> terminal.say(drain.target() + ": " + DrainText.left(drain) + " after "
-                + options.patience().toSeconds() + " s; going on"));
+                + options.patience().toSeconds() + " s; continuing"));
         if (options.throughTraefik()
                 && target.services().stream()
                         .anyMatch(service -> service.section().equals("http"))) {
@@ -195,7 +195,7 @@ final class Redeployment {
         terminal.say(terminal.bad(
                 name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble()));
         keepOut();
-        terminal.say("to go back, undo your change"
+        terminal.say("to roll back, undo your change"
                 + goodImage.map(image -> " (the image was " + image + ")").orElse("")
                 + (drained.isEmpty() ? ", and run: " + typed : ", and repeat this command"));
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
@@ -212,7 +212,7 @@ final class Redeployment {
                         path(one),
                         JsonNodeFactory.instance.objectNode().put("reason", LeftDrains.reason(target.name())));
             }
-            terminal.say("it stays out on this node; to let it in as it is: " + undrainCommands());
+            terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands());
         } catch (SidecarClient.RefusedException refused) {
             printStillDrained(String.valueOf(refused.getMessage()));
         }
@@ -221,10 +221,11 @@ final class Redeployment {
     /** The new container's first visitors count too. */
     private boolean haveFailed(RedeployTraffic visitors) throws Exception {
         if (visitors.before().isEmpty()) {
-            terminal.say("no proxy of this node counts the requests for " + name + ", so failed ones would not show");
+            terminal.say("no proxy of this node counts the requests for " + name
+                    + ", so Outrider cannot tell whether any failed");
             return false;
         }
-        Optional<Traffic> failed = ProgressMessage.during(terminal, "watching the first visitors", () -> {
+        Optional<Traffic> failed = ProgressMessage.during(terminal, "watching the first requests for errors", () -> {
             Thread.sleep(options.throughTraefik() ? TRAEFIK_COUNTS : HAPROXY_COUNTS);
             return visitors.failed();
         });
@@ -262,7 +263,7 @@ final class Redeployment {
     private void printStillDrained(String why) {
         terminal.say(terminal.bad(why));
         if (!drained.isEmpty()) {
-            terminal.say("it stays out on this node, for " + LONGEST_DRAIN + " at the most; when it is well: "
+            terminal.say("it stays drained on this node for at most " + LONGEST_DRAIN + "; once it is healthy, run: "
                     + undrainCommands());
         }
     }

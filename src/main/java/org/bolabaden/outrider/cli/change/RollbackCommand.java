@@ -70,7 +70,8 @@ public final class RollbackCommand extends JsonCommand {
         } catch (SidecarClient.NotRunningException notRunning) {
             Registry pinned = history.pinned(settings)
                     .map(PinnedRegistry::lastGood)
-                    .orElseThrow(() -> new IllegalStateException("the version that was pinned a moment ago is gone"))
+                    .orElseThrow(() ->
+                            new IllegalStateException("the version chosen for the rollback is no longer in state_dir"))
                     .registry();
             OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressMessage.during(

@@ -80,8 +80,8 @@ public final class SidecarTls implements X509TrustManager {
                 why.add(refused.getMessage());
             }
         }
-        throw new CertificateException("it shows another certificate than that of api.tls.certificate_file"
-                + (why.isEmpty() ? "" : " " + why));
+        throw new CertificateException(
+                "its certificate differs from api.tls.certificate_file" + (why.isEmpty() ? "" : " " + why));
     }
 
     @Override

@@ -65,8 +65,7 @@ public record KnownReleases(LocalDate asOf, List<Line> lines) {
                 lines.stream().filter(line -> line.program().equals(program)).toList();
         String oldest = known.getFirst().name();
         if (isOlder(parts.group(2), oldest)) {
-            return Optional.of(
-                    program + " " + running + " is older than Outrider knows: expected " + oldest + " or newer");
+            return Optional.of(program + " " + running + " is too old for Outrider: expected " + oldest + " or newer");
         }
         boolean packaged = parts.group(3) != null && !parts.group(3).isEmpty();
         String version = packaged ? running : parts.group(1);

@@ -38,21 +38,21 @@ final class SlowBackendStep {
     }
 
     void run() throws MissedException, IOException {
-        tell.accept("%d visitors a second ask %s for %s."
+        tell.accept("%d requests per second go to %s for %s."
                 .formatted(TimedVisitors.PER_SECOND, witness.node().name(), SITE));
         try (TimedVisitors visitors = new TimedVisitors(() -> demo.ask(witness.node(), SITE))) {
             // The first answers of a cold backend may cost it some weight.
             tellVisits(
                     "before: ",
                     wait.forValue(
-                            "both backends to share the visitors",
+                            "both backends to share the traffic",
                             () -> Optional.of(visitors.next(SPAN))
                                     .filter(visits -> hasFullShare(victim, visits) && hasFullShare(other, visits))));
             Evidence evidence = slowDown(visitors);
             tellVisits(
                     "after:  ",
                     wait.forValue(
-                            "the visitors to follow the weights",
+                            "the traffic to follow the weights",
                             () -> Optional.of(visitors.next(SPAN))
                                     .filter(visits -> !hasFullShare(victim, visits) && hasFullShare(other, visits))));
             tell.accept("event:  " + evidence.event());

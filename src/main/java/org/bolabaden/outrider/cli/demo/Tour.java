@@ -45,7 +45,7 @@ final class Tour {
         try {
             step("Every node serves every name.", Optional.empty(), this::serveAllNames);
             step("A backend slows down, and its weight falls.", programs.whyNoWeights(), this::slowBackendDown);
-            step("A backend is killed, and its visitors move.", Optional.empty(), this::killBackend);
+            step("A backend is killed, and its traffic fails over.", Optional.empty(), this::killBackend);
             step("The Redis primary is killed, and the writes follow.", programs.whyNoRedis(), this::killPrimary);
         } catch (MissedException missed) {
             tell(String.valueOf(missed.getMessage()));
@@ -97,8 +97,8 @@ final class Tour {
             tell(SITE + " on " + victim.name() + " gets SIGKILL ...");
             long began = kill(victim.job(demo.fleet().siteJob()), clients);
             String metric = metric("outrider_service_healthy_backends", 1, SITE);
-            long moved = wait.forValue("the visitors to move", clients::steadySince);
-            tell("%s serves all visitors after %s. %s"
+            long moved = wait.forValue("the traffic to fail over", clients::steadySince);
+            tell("%s serves all clients after %s. %s"
                     .formatted(clients.servers(), seconds(began, moved), clients.failures("requests")));
             String event = "backend_(down|absent) " + SITE + " " + victim.pattern();
             show(wait.forValue("the backend to be down or absent", () -> witness.event(since, event)), metric);

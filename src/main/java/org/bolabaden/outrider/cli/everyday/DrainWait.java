@@ -54,7 +54,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
             try {
                 Optional<Drain> now = find(started);
                 if (now.isEmpty()) {
-                    printResult(terminal.bad("the drain was ended, or its time is over"));
+                    printResult(terminal.bad("the drain was cancelled or has expired"));
                     return new Outcome(drain, false);
                 }
                 drain = now.get();

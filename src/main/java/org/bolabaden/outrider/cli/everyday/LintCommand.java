@@ -131,7 +131,7 @@ public final class LintCommand extends JsonCommand {
                     files.distribution().flatMap(DistributionSettings::git).isPresent();
             warn(List.of("services.yaml is not checked: "
                     + (pulled
-                            ? "no commit was fetched yet, 'outrider run' does that"
+                            ? "no commit was fetched from the git repository yet; 'outrider run' fetches it"
                             : settings.source() + " does not exist")));
             warn(PermissionAudit.lines(where, files, settings, Registry.EMPTY));
             return List.of();

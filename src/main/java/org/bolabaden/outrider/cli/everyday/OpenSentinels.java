@@ -35,7 +35,8 @@ final class OpenSentinels {
                 .toList();
         return open.isEmpty()
                 ? List.of()
-                : List.of("every container can command the Sentinels that have no password: " + String.join(", ", open)
+                : List.of("every container can send commands to the Sentinels that have no password: "
+                        + String.join(", ", open)
                         + ". Once all nodes have this release, run this on one of them; it loses no write:"
                         + " sudo /var/lib/bolabaden/bundle/helm-free-deploy/protect-sentinels.sh");
     }

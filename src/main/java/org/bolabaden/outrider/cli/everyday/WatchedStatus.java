@@ -30,7 +30,7 @@ record WatchedStatus(StatusJson.Status status, List<Service> services, Instant a
         if (!failure.isEmpty()) {
             lines.addAll(terminal.wrapped(
                     into -> into.say(terminal.bad(
-                            "as it was " + Duration.between(at, now).toSeconds() + " s ago: " + failure)),
+                            "status from " + Duration.between(at, now).toSeconds() + " s ago: " + failure)),
                     size.columns()));
         }
         StatusTable table = new StatusTable(status, services);

@@ -14,7 +14,7 @@ record CertificatesText(Terminal terminal, Instant now) {
     void print(CertificatesJson.Listing all) {
         all.certificates().forEach(this::print);
         if (!all.shared()) {
-            terminal.say("This node shares no certificates: watcher.yaml has no certificates:");
+            terminal.say("This node shares no certificates: watcher.yaml has no 'certificates:' section");
         } else if (all.certificates().isEmpty()) {
             terminal.say(
                     "The fleet has no certificate yet. With certificates.email it requests one for each host name that it serves;"

@@ -34,7 +34,8 @@ final class DnsPlanCommand extends JsonCommand {
         ConfigurationDirectory files = files();
         NodeSettings settings = files.settings();
         DnsSettings dns = settings.dns()
-                .orElseThrow(() -> new IllegalArgumentException("watcher.yaml has no dns: this node keeps no records"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
         boolean drained = isDrained(files, settings);
         DnsStatus status = ProgressMessage.during(terminal(), "reading the zone", () -> {
             try (CommandVertx vertx = new CommandVertx()) {

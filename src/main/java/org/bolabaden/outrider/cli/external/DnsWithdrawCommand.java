@@ -25,9 +25,10 @@ final class DnsWithdrawCommand extends BaseCommand {
     public Integer call() throws Exception {
         NodeSettings settings = files().settings();
         DnsSettings dns = settings.dns()
-                .orElseThrow(() -> new IllegalArgumentException("watcher.yaml has no dns: this node keeps no records"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
         if (node.equalsIgnoreCase(settings.node().value())) {
-            throw misused(node + " is this node, whose records 'outrider drain' withdraws");
+            throw misused(node + " is this node; use 'outrider drain' to withdraw its own DNS records");
         }
         List<ZoneRecord> left;
         try (CommandVertx vertx = new CommandVertx()) {

@@ -58,12 +58,12 @@ public final class DiscoveredCommand extends JsonCommand {
         List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
         List<DiscoveredJson.Port> ports = Objects.requireNonNullElse(all.ports(), List.of());
         if (all.routes().isEmpty() && passed.isEmpty() && ports.stream().noneMatch(DiscoveredJson.Port::labelled)) {
-            terminal.say("no node offers anything");
+            terminal.say("no node has a route from container labels");
         }
         printPassed(terminal, passed);
         printPorts(terminal, ports);
         if (!all.atHome().isEmpty()) {
-            out.printf("%nThis node's own, which the others do not serve:%n");
+            out.printf("%nLocal routes that the other nodes do not serve:%n");
             all.atHome().forEach(home -> {
                 out.printf("%s  %s%n", terminal.strong("%-36s".formatted(home.router())), home.rule());
                 terminal.say("  " + home.reason());
@@ -113,7 +113,7 @@ public final class DiscoveredCommand extends JsonCommand {
 
     private static void printUnserved(Terminal terminal, List<DiscoveredJson.Refused> unserved) {
         if (!unserved.isEmpty()) {
-            terminal.out().printf("%nOf other nodes, which this node does not serve:%n");
+            terminal.out().printf("%nOther nodes' routes that this node does not serve:%n");
         }
         unserved.forEach(route -> {
             String name = terminal.strong("%-36s".formatted(route.scheme() + "://" + route.host()));
@@ -132,7 +132,7 @@ public final class DiscoveredCommand extends JsonCommand {
                     .printf(
                             "%s  %s%n",
                             name, hop.reason().isEmpty() ? "PROXY, with the client's address" : "by headers");
-            hop.detour().ifPresent(via -> terminal.say("  no direct link: the requests go by way of " + via));
+            hop.detour().ifPresent(via -> terminal.say("  no direct link: requests are relayed through " + via));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());
             }

@@ -21,12 +21,12 @@ record DiscoveredDifferences(DiscoveredJson.Discovered all) {
     void print(Terminal terminal) {
         part(
                 terminal,
-                "In services.yaml alone; no container's labels have them:",
+                "Only in services.yaml, not in any container's labels:",
                 written(service -> service.labelled().isEmpty()),
                 service -> line(terminal, service.service(), "on " + names(service.nodes())));
         part(
                 terminal,
-                "In containers' labels alone; every node serves them:",
+                "Only in container labels (every node serves them):",
                 all.routes(),
                 route -> line(terminal, route.service(), "on " + names(route.nodes())));
         part(

@@ -39,16 +39,16 @@ public final class PeersCommand extends JsonCommand {
 
     private static List<String> notes(PeerJson.Peer peer) {
         List<String> notes = new ArrayList<>();
-        peer.heardBy().ifPresent(relay -> notes.add("no direct link: it is heard by way of " + relay));
+        peer.heardBy().ifPresent(relay -> notes.add("no direct link: its status is relayed through " + relay));
         peer.reason().ifPresent(notes::add);
         if (peer.sentToken()) {
-            notes.add("runs an old Outrider that is sent the token of peers.token_file itself: upgrade it");
+            notes.add("runs an old Outrider, which needs the token of peers.token_file in every request: upgrade it");
         }
         if (!peer.inStep().orElse(true)) {
             notes.add(
                     "runs another version of services.yaml: " + peer.registry().orElse("unknown"));
         }
-        peer.isolated().ifPresent(why -> notes.add("seems to be cut off: " + why));
+        peer.isolated().ifPresent(why -> notes.add("seems to be isolated: " + why));
         peer.sees().forEach((node, reached) -> {
             if (!reached) {
                 notes.add("does not reach the sidecar of " + node);

@@ -67,7 +67,7 @@ public final class SimulateCommand extends JsonCommand {
         HealthSource known = HealthSource.ask(sidecar, registry);
         Drains drains = DrainSourceForCommands.ask(sidecar, configured.settings());
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>(known.verdicts());
-        dead.forEach(id -> verdicts.put(id, HealthSource.verdict(BackendVerdict.Status.DOWN, "supposed to be down")));
+        dead.forEach(id -> verdicts.put(id, HealthSource.verdict(BackendVerdict.Status.DOWN, "simulated as down")));
         Plan now = known.plan(configured.settings(), registry, drains);
         Plan then = HealthSource.plan(configured.settings(), withOpenTurns(registry), verdicts, drains);
         if (!json() && !known.fromSidecar()) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Tells the scripts of helm-free-deploy what this node's sidecar knows of another node, as lines of {@code KEY=value}. */
-@Command(name = "state", hidden = true, description = "Prints whether a node is heard, and why it is drained.")
+@Command(name = "state", hidden = true, description = "Prints whether a node is reachable, and why it is drained.")
 final class NodeStateCommand extends BaseCommand {
     @Parameters(paramLabel = "NODE")
     private String name = "";

@@ -37,7 +37,7 @@ abstract class YamlFilterCommand extends BaseCommand {
             return FINE;
         } catch (CharacterCodingException | YamlEngineException unreadable) {
             // The parser's message quotes the file, which may hold a secret.
-            throw new IOException("the file is no YAML in UTF-8; 'outrider lint' names the place");
+            throw new IOException("the file is not valid YAML in UTF-8; 'outrider lint' shows the line");
         }
     }
 

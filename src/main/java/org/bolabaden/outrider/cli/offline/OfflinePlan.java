@@ -63,7 +63,7 @@ public record OfflinePlan(
                         .flatMap(last -> MassRemovalGuard.suspect(
                                 last.registry(), registry, () -> LastDiscovered.count(settings, registry)))
                         .map(loss -> "services.yaml would lose " + loss
-                                + ", so the sidecar does not take it; if that is meant, run 'outrider render"
+                                + ", so the sidecar does not apply it; if that is intended, run 'outrider render"
                                 + " --allow-shrink', or set 'allow_shrink: true' in services.yaml");
     }
 

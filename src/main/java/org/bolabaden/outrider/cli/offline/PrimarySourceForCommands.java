@@ -33,7 +33,9 @@ final class PrimarySourceForCommands {
                             : saved.primary(name).flatMap(address -> backend(service, address));
                     // The primary is dated at the epoch, so that any verdict on its backend is newer.
                     backend.ifPresent(id -> known.put(
-                            name, new Primary.Offered(id, Instant.EPOCH, Optional.empty(), "as the sidecar left it")));
+                            name,
+                            new Primary.Offered(
+                                    id, Instant.EPOCH, Optional.empty(), "from the sidecar's saved state")));
                 }));
         return known;
     }

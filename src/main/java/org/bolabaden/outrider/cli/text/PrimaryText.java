@@ -44,7 +44,7 @@ public final class PrimaryText {
                         + primary.since()
                                 .map(since -> " since " + since.truncatedTo(ChronoUnit.SECONDS))
                                 .orElse("") + epoch(primary.epoch())))
-                .orElseGet(() -> terminal.bad("no backend is offered as the primary (" + primary.state() + ")")));
+                .orElseGet(() -> terminal.bad("no backend is confirmed as the primary (" + primary.state() + ")")));
         out.println("    " + primary.proof());
         primary.sentinels().forEach(sentinel -> out.println(sentinel(terminal, sentinel)));
         primary.servers().forEach(server -> out.println(server(terminal, server)));

@@ -26,7 +26,7 @@ public final class RouteText {
 
     private static String guard(DiscoveredJson.Route route) {
         if (route.guard().equals(Optional.of(RouteGuard.LOGIN.word()))) {
-            return ", behind a login";
+            return ", behind authentication";
         }
         return route.login() ? ", behind a plugin or another access check" : "";
     }

@@ -125,7 +125,7 @@ public final class StatusTable {
     /** Prints a warning if the node seems to be cut off from the network. */
     public static void printIsolation(Terminal terminal, Optional<Isolation> isolation) {
         isolation.ifPresent(cut ->
-                terminal.say(terminal.bad("this node seems cut off since " + cut.since() + ": " + cut.reason())));
+                terminal.say(terminal.bad("this node seems isolated since " + cut.since() + ": " + cut.reason())));
     }
 
     private static String haproxy(Terminal terminal, StatusJson.HaproxyStatus haproxy) {
@@ -228,8 +228,8 @@ public final class StatusTable {
 
     /** Prints a line if the service is in panic mode, and another if its events are muted. */
     public static void printNotes(Terminal terminal, Optional<String> panic, Optional<String> muted) {
-        panic.ifPresent(
-                why -> terminal.say(terminal.bad("  panic: " + why + "; backends that are down get sessions too")));
+        panic.ifPresent(why -> terminal.say(terminal.bad(
+                "  panic: " + why + "; health checks are ignored, so backends that are down get sessions too")));
         muted.ifPresent(why -> terminal.say(terminal.faint("  events muted: " + why)));
     }
 
@@ -239,7 +239,7 @@ public final class StatusTable {
      */
     private static String reason(Backend backend) {
         return backend.out()
-                .map(proxy -> proxy.reason() + "; by our own checks it is " + health(backend))
+                .map(proxy -> proxy.reason() + "; by this node's health checks it is " + health(backend))
                 .orElseGet(
                         () -> backend.failing().filter(_ -> backend.up()).orElse(backend.reason()) + special(backend));
     }

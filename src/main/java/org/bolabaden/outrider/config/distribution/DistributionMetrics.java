@@ -26,7 +26,7 @@ public final class DistributionMetrics {
                         .collect(Collectors.toMap(look -> Tags.of("result", look.getKey()), Map.Entry::getValue)));
         meters.gauge(
                 "outrider.distribution.last.success.timestamp.seconds",
-                "When the repository was last looked at without a fault, in seconds since 1970.",
+                "Time of the last successful fetch from the repository, in seconds since 1970.",
                 () -> distribution.lastSuccess().map(at -> at.toEpochMilli() / 1e3));
     }
 }

@@ -14,13 +14,13 @@ public final class DiscoveryMetrics {
     public static void register(Supplier<DiscoveryStatus> status, SampledMeters meters) {
         meters.gauge(
                 "outrider.discovery.up",
-                "1 while this node's Traefik can be asked what containers' labels give it.",
+                "1 while the routes from container labels can be read from this node's Traefik API.",
                 () -> Optional.of(status.get())
                         .filter(DiscoveryStatus::on)
                         .map(now -> now.fault().isEmpty() ? 1 : 0));
         meters.gauges(
                 "outrider.discovered.routes",
-                "Routes that the node's Traefik takes from all nodes, by the last that was heard of it.",
+                "Routes that the node shares with all nodes, as it last reported.",
                 () -> routes(status.get()));
     }
 

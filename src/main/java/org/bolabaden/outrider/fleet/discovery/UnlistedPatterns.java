@@ -38,7 +38,7 @@ record UnlistedPatterns(Map<NodeName, NodeOffers> offers, DiscoveryRules rules) 
                 Condition.WELL,
                 pattern + " is served only by " + nodes,
                 "",
-                "a pattern of hosts is shared only if services.yaml names it: " + PatternFacts.entry(pattern),
+                "a host pattern is shared only if services.yaml names it: " + PatternFacts.entry(pattern),
                 "Add that line once all nodes run 0.5.0 or later; 'outrider discovered' there lists the routers that it shares. If a"
                         + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",
                 now,

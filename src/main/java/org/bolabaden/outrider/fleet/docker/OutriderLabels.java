@@ -228,7 +228,7 @@ public final class OutriderLabels {
                         container,
                         label,
                         value,
-                        "expected a port such as 6379, or 16379:6379 for another one of the nodes");
+                        "expected a port such as 6379, or 16379:6379 to serve it at a different port on the nodes");
             }
         }
         for (LabelledPort port : portsOf(container, label).toList()) {

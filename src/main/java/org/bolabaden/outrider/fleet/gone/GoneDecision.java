@@ -122,7 +122,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                     OfferedName.of(offer),
                     Absence.UNKNOWN,
                     offer.gone().get(),
-                    "its container is gone, and Outrider does not say why",
+                    "its container is gone, and its node reports no reason",
                     ""));
         }
         String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";

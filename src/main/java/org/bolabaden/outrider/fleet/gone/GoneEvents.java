@@ -104,7 +104,7 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
         return gone.forgotten()
                 ? Event.info("route_forgotten")
                         .service(gone.service())
-                        .reason("it is not back, and 'outrider forget' has ended it")
+                        .reason("it is still down, and 'outrider forget' has cleared the alert")
                 : Event.info("route_removed").service(gone.service()).reason(gone.sentence());
     }
 

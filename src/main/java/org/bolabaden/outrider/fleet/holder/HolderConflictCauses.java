@@ -75,7 +75,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
         return Cause.ofOutage(
                 CauseKind.TWO_COPIES,
                 name(),
-                "two copies of " + name() + " have had clients",
+                "two copies of " + name() + " have served clients",
                 one.id() + " " + how,
                 "Compare their data, and run 'docker compose down' for one of them. If that is " + holder.id()
                         + ", then type " + words().forget() + ".",
@@ -104,7 +104,8 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 name(),
                 name() + " is refused at this node",
                 HolderText.WAITS,
-                "'outrider peers' shows which nodes do not answer. Without them, this node soon goes by its own record.",
+                "'outrider peers' shows which nodes do not answer. Without them, this node soon uses the"
+                        + " copy that it last knew as active.",
                 since,
                 List.of(name()));
     }
@@ -114,7 +115,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 CauseKind.OWN_RECORD,
                 name(),
                 Condition.WELL,
-                name() + " is served by this node's own record",
+                name() + " is served by the copy that this node last knew as active",
                 "",
                 "no other node has answered since this one started",
                 "If you have handed " + name()

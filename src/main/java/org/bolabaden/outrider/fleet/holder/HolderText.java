@@ -42,7 +42,8 @@ record HolderText(HolderDecision decision, Holder holder) {
                 holder.id() + " had " + what
                         + " and was removed, and a container that was refused does not take over by itself";
             case FORGOTTEN ->
-                holder.id() + " was forgotten, and " + what + " passes on once only one container asks for it";
+                holder.id() + " was forgotten, and " + what
+                        + " is reassigned as soon as exactly one container claims it";
             case UNDECIDED -> WAITS;
         };
     }
@@ -50,14 +51,14 @@ record HolderText(HolderDecision decision, Holder holder) {
     String whyRefused(Contender one) {
         if (decision.canBeForgotten(holder)) {
             return state() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
-                    + " gives its clients to a container that waits";
+                    + " moves its traffic to a waiting container";
         }
         if (holder.standing() != Holder.Standing.HOLDS) {
             return state();
         }
         return state()
                 + (holder.place().isPort() && !holder.hasCopy(one)
-                        ? "; expected another one before the colon of outrider.tcp"
+                        ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
                         : ", and the labels say single");
     }
 }

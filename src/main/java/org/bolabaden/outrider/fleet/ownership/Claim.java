@@ -120,7 +120,7 @@ public record Claim(
                     .filter(guard -> !guard.equals(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
                     .map(NamedGuard::toString)
                     .collect(Collectors.joining(" and "));
-            return (middleware == RouteGuard.LOGIN ? ", with a login" : "")
+            return (middleware == RouteGuard.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
                     + (named.contains(NamedGuard.BYPASSED_BY_PLAIN_HTTP) ? ", but not so by plain HTTP" : "");

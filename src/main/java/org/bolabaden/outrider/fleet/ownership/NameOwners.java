@@ -67,7 +67,8 @@ public record NameOwners(Registry files, NodeStates nodes) {
     private Optional<Refusal> forbidden(Claim claim) {
         String host = claim.host().text();
         if (!isLeftToLabels(host)) {
-            return Optional.of(Refusal.of(claim, Kind.WRITTEN, "services.yaml does not leave " + host + " to labels"));
+            return Optional.of(
+                    Refusal.of(claim, Kind.WRITTEN, "services.yaml does not allow container labels to define " + host));
         }
         NodeName node = nodes.present(claim.node());
         List<NodeName> listed = listed(host);

@@ -51,8 +51,8 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                                 CauseKind.UNLISTED,
                                 node,
                                 node + " lists this node, and is not listed here",
-                                "its Outrider calls from " + call.said().source()
-                                        + ", and gets no key and no services.yaml",
+                                "its Outrider connects from " + call.said().source()
+                                        + ", and is denied certificate keys and services.yaml",
                                 "Add it under nodes: in services.yaml on this node, or stop its Outrider.")
                         : Optional.empty();
             case LISTED -> lasting ? elsewhere(call) : Optional.empty();
@@ -72,7 +72,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                         CauseKind.ADDRESS,
                         node,
                         node + " is not at its address in services.yaml",
-                        "it does not answer at " + listed + ", and its Outrider calls from " + source,
+                        "it does not answer at " + listed + ", and its Outrider connects from " + source,
                         "Correct its address under nodes: in services.yaml.")
                 : Optional.empty();
     }
@@ -96,8 +96,8 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
     }
 
     private static String returns(NodeName node, PeerCall call) {
-        return "the Outrider of " + node + " calls from " + call.source()
-                + ", and gets no report, no key and no services.yaml";
+        return "the Outrider of " + node + " connects from " + call.source()
+                + ", and is denied status reports, certificate keys and services.yaml";
     }
 
     private static String whyRemoved(Roster roster) {

@@ -241,7 +241,7 @@ public record NodeReportJson(
             for (String list : BOUNDED) {
                 if (root.at(list).size() > MAX) {
                     throw new IllegalArgumentException(
-                            "it lists " + root.at(list).size() + " of something");
+                            "it has a list of " + root.at(list).size() + " entries, which is too long");
                 }
             }
             return JsonRecords.read(root, NodeReportJson.class);

@@ -43,7 +43,7 @@ record PeerMetrics(
                 () -> each(Peer::up, this::disagreements));
         meters.gauge(
                 "outrider.peer.store.up",
-                "1 while the store that the peers are heard through can be read and written.",
+                "1 while the peers' shared store (Redis or etcd) can be read and written.",
                 () -> withStore(() -> storeReached.getAsBoolean() ? 1 : 0));
         meters.gauge(
                 "outrider.backends.observed",

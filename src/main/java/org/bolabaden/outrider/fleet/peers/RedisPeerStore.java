@@ -134,7 +134,7 @@ public final class RedisPeerStore extends PeerStoreClient {
     Future<Void> round() {
         Optional<Endpoint> to = address.get();
         if (to.isEmpty()) {
-            return Future.failedFuture("no primary is offered for "
+            return Future.failedFuture("no primary is confirmed for "
                     + settings.service().map(Object::toString).orElse("any service") + " (peers.redis)");
         }
         Endpoint first = to.get();

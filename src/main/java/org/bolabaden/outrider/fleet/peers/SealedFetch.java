@@ -100,7 +100,7 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
             return (settings.get().api().tls().isPresent() ? "https://" : "http://")
                     + new Endpoint(call.source(), call.port());
         } catch (IllegalArgumentException unusable) {
-            throw new IOException("it names no port at which it can be asked", unusable);
+            throw new IOException("it announces no API port", unusable);
         }
     }
 
@@ -132,7 +132,7 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
             }
             return seal.open(answer.body().toString(), key, question);
         } catch (GeneralSecurityException foreign) {
-            throw new IOException("the answer is not sealed with the token of peers.token_file", foreign);
+            throw new IOException("the answer is not encrypted with the token of peers.token_file", foreign);
         }
     }
 

@@ -115,7 +115,7 @@ final class TraefikReader {
             health.failed(
                     "Traefik's API cannot be read, so that new routers from labels are not seen, and the last known routers are used: "
                             + why + "; " + (discovery ? "discovery.traefik" : "traefik.api")
-                            + " in watcher.yaml names an address where the API answers without a login");
+                            + " in watcher.yaml names an address where the API answers without authentication");
         }
     }
 

@@ -107,7 +107,9 @@ record OutlierReport(
                 backend.toString(),
                 Condition.TROUBLE,
                 "a backend of " + service + " fails clients' requests",
-                suspicion instanceof Ejection ? "the other copies serve" : "it is on trial with a small share",
+                suspicion instanceof Ejection
+                        ? "the other copies serve"
+                        : "it gets a small share of the traffic to test its recovery",
                 backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
                 "Look at that backend's log, at what it depends on, such as a database or an auth server, and at the network to it. It returns by itself.",
                 now,

@@ -74,8 +74,7 @@ public final class ProbeMetrics {
         this.counted = counted;
         this.meters = meters;
         this.lateness = histogram(
-                        "outrider.probe.lateness",
-                        "How long after they were due checks started: what our own limits and a busy machine cost.")
+                        "outrider.probe.lateness", "Delay between the scheduled and the actual start of health checks.")
                 .register(meters);
     }
 

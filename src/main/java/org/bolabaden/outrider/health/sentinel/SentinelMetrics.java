@@ -41,7 +41,7 @@ public final class SentinelMetrics {
     public void register(SampledMeters meters) {
         meters.gauges("outrider.sentinel.up", "1 while the sentinel is subscribed to and answers.", this::reached);
         meters.gauges("outrider.sentinel.primary", "1 for the address that is offered as the primary.", this::offered);
-        meters.counters("outrider.sentinel.switches", "Changes of a primary, by how they ended.", this::switched);
+        meters.counters("outrider.sentinel.switches", "Changes of the Redis primary, by result.", this::switched);
     }
 
     /** Returns 1 or 0 for each Sentinel. A Sentinel with two sessions is up only if both are. */

@@ -92,7 +92,7 @@ record BackendVerdictRules(
     }
 
     private String absence() {
-        return result.failure().map(ABSENCES::get).orElse("its node has no container of it now");
+        return result.failure().map(ABSENCES::get).orElse("its node no longer runs a container for this service");
     }
 
     private BackendVerdict confirmed(BackendVerdict was, Instant now) {
@@ -105,7 +105,7 @@ record BackendVerdictRules(
         return verdict(
                 Status.UP,
                 now,
-                "it was serving and stays, though our check has never passed: " + why,
+                "it was serving and stays in service, though Outrider's health check has never passed: " + why,
                 DecidingRule.NEVER_PASSED,
                 rules.thresholds().fall());
     }
@@ -155,7 +155,7 @@ record BackendVerdictRules(
                 before.verdict().status(),
                 now,
                 fall + " checks in a row failed, the last: " + why
-                        + "; but no other host has responded since, so this node may be cut off: the backend keeps its state",
+                        + "; but no other host has responded since, so this node may be isolated: the backend keeps its state",
                 DecidingRule.ISOLATION,
                 fall);
     }

@@ -110,14 +110,14 @@ final class IsolationWatch {
         List<String> witnesses = reachability.witnesses();
         if (hosts.size() == 1 && witnesses.isEmpty()) {
             return hosts.iterator().next()
-                    + " does not answer, and there is no other host to ask: it may be dead, or this node"
-                    + " cut off; its backends keep their state, because no backend would be left otherwise."
-                    + " Set health_checks.isolation.witnesses to detect a network partition";
+                    + " does not answer, and there is no other host to ask: it may be dead, or this node isolated;"
+                    + " its backends keep their state, because no backend would be left otherwise. Set"
+                    + " health_checks.isolation.witnesses to detect a network partition";
         }
         String asked =
                 witnesses.isEmpty() ? "and there are no witnesses to ask" : "nor any witness (" + list(witnesses) + ")";
         return "no other host answers (" + list(hosts) + "), " + asked
-                + ": this node seems to be cut off; all remote backends keep their state";
+                + ": this node seems to be isolated; all remote backends keep their state";
     }
 
     private static String list(Collection<String> names) {

@@ -48,7 +48,7 @@ public class GoneResource {
         guard.require(request);
         if (!operator.forget(name)) {
             throw new NotFoundException("'" + PrintableText.line(name, LONGEST_NAME)
-                    + "' is no name whose container has stopped or whose node is dead; gone now: "
+                    + "' cannot be forgotten, because no stopped container or dead node has that name; gone now: "
                     + listed(stages.discovery().routing().planned().gone()));
         }
     }

@@ -62,7 +62,8 @@ public class SealedCertificateResource {
     private PeerKey token() {
         NodeSettings settings = stages.settings();
         if (settings.certificates().isEmpty()) {
-            throw new NotFoundException("this node shares no certificates: its watcher.yaml has no certificates:");
+            throw new NotFoundException(
+                    "this node shares no certificates: its watcher.yaml has no 'certificates:' section");
         }
         try {
             return stages.peers().token().keyForCertificates(settings.peers().tokenFile());

@@ -58,7 +58,7 @@ public class SealedRegistryResource {
     private PeerKey token() {
         if (stages.editions().edition().isEmpty()) {
             throw new NotFoundException(
-                    "this node does not share services.yaml: its distribution.yaml has not method: peers");
+                    "this node does not share services.yaml: its distribution.yaml lacks 'method: peers'");
         }
         try {
             return stages.peers()

@@ -112,7 +112,8 @@ public class StatusResource {
         return stages.records()
                 .status()
                 .map(DnsJson::dns)
-                .orElseThrow(() -> new NotFoundException("watcher.yaml has no dns: this node keeps no public records"));
+                .orElseThrow(() -> new NotFoundException(
+                        "watcher.yaml has no 'dns:' section, so this node manages no DNS records"));
     }
 
     /**

@@ -206,7 +206,7 @@ public final class EdgeCertificates {
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.edge.certificate.expiry.seconds",
-                "Until a certificate ends that this node's proxy shows.",
+                "Time until a certificate that this node's proxy presents expires.",
                 () -> seconds(certificate -> Duration.between(clock.instant(), certificate.notAfter())));
         meters.gauges(
                 "outrider.edge.certificate.lifetime.seconds",

@@ -64,7 +64,7 @@ final class HandshakeFaults {
                     VisitorStep.CERTIFICATE,
                     "expired",
                     "an expired certificate",
-                    "the certificate that " + proxy + " shows ended at " + until,
+                    "the certificate that " + proxy + " presents expired at " + until,
                     "Renew the certificate, and have " + proxy + " load it.",
                     true));
         }
@@ -73,7 +73,7 @@ final class HandshakeFaults {
                         VisitorStep.CERTIFICATE,
                         "not_yet_valid",
                         "a certificate that is not valid yet",
-                        "the certificate that " + proxy + " shows begins at " + from,
+                        "the certificate that " + proxy + " presents is valid only from " + from,
                         "Check this machine's clock, and that of the certificate's issuer.",
                         false))
                 : Optional.empty();

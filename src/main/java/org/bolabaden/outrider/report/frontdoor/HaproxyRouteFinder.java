@@ -130,14 +130,14 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
                                         visited.name(),
                                         host,
                                         Result.UNVERIFIED,
-                                        "no client has come yet, and Outrider does not know where HAProxy listens",
+                                        "no client request was seen yet, and Outrider does not know where HAProxy listens",
                                         "Let Outrider read HAProxy's file, and name it in watcher.yaml, as in 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
                                 : ProxyRoute.of(
                                         Facts.HAPROXY,
                                         visited.name(),
                                         host,
                                         Result.UNVERIFIED,
-                                        "no client has come yet, and Outrider finds no port that leads to the backend",
+                                        "no client request was seen yet, and Outrider finds no port that leads to the backend",
                                         "The next client verifies it. If there is no frontend for it, add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
     }
 }

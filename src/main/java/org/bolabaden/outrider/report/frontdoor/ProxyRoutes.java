@@ -74,7 +74,7 @@ final class ProxyRoutes {
         if (settings.haproxy().socket().isEmpty()) {
             return unverified(
                     name,
-                    "Outrider reads no proxy that serves it",
+                    "Outrider is not connected to a proxy that serves it",
                     "Write HAProxy's runtime socket into watcher.yaml, as in 'haproxy: {socket: /run/haproxy/admin.sock}'.");
         }
         // A socket that fails has a cause of its own, with the remedy.

@@ -112,7 +112,7 @@ public final class HistoryStage implements Stage {
         TrackedFault damage = new TrackedFault(log);
         Consumer<String> damaged =
                 why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
-        disk = new StateWriter(log, "incidents and uptime after a restart");
+        disk = new StateWriter(log, "a restart would lose recent incidents and uptime");
         journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
         observations = new KeptObservations(directory, observer);

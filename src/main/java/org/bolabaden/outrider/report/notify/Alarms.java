@@ -165,7 +165,7 @@ public final class Alarms {
         }
         return switch (condition) {
             case UNKNOWN -> blind ? Optional.empty() : recovered;
-            case PLANNED -> Optional.of(new Notice.End(now, Optional.of("it is out as planned"), true));
+            case PLANNED -> Optional.of(new Notice.End(now, Optional.of("it is down for planned maintenance"), true));
             case WELL, TROUBLE, DOWN -> recovered;
         };
     }

@@ -136,10 +136,10 @@ final class MessageText {
                     + " not over");
         }
         message.heldBack()
-                .ifPresent(late -> remarks.add("held back for " + duration(late)
-                        + ", by the limit or because the receiver could not be reached"));
+                .ifPresent(late -> remarks.add("delayed for " + duration(late)
+                        + ", by the rate limit most_per_hour or because the receiver could not be reached"));
         if (message.missed() > 0) {
-            remarks.add(message.missed() + " more events came than could be kept; the event log has them");
+            remarks.add(message.missed() + " more events did not fit into the alert queue; the event log has them");
         }
         return remarks;
     }

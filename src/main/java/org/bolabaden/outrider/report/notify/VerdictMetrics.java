@@ -20,7 +20,7 @@ public final class VerdictMetrics {
                 () -> verdict.get().map(VerdictMetrics::down).orElse(Map.of()));
         meters.gauges(
                 "outrider.causes",
-                "Causes that the status lists as faults.",
+                "Problems that 'outrider status' lists as faults.",
                 () -> verdict.get().map(VerdictMetrics::causes).orElse(Map.of()));
     }
 

@@ -41,6 +41,6 @@ final class DeliveryEvents {
         return Optional.ofNullable(delivery.getFailureThrowable())
                 .map(failure -> Objects.requireNonNullElse(
                         failure.getMessage(), failure.getClass().getSimpleName()))
-                .orElse("the receiver does not take them");
+                .orElse("the receiver rejects them");
     }
 }

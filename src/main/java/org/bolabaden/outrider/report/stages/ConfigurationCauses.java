@@ -154,7 +154,7 @@ final class ConfigurationCauses {
         add(
                 CauseKind.EDGE,
                 discovery.refused().stream().findFirst(),
-                "a node names a Traefik URL that is not its own",
+                "a node announces a Traefik URL that is not at its own address",
                 "Correct discovery.edge on that node.");
         add(
                 CauseKind.SHARED,

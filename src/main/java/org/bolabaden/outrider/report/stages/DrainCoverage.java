@@ -36,15 +36,17 @@ record DrainCoverage(Stages stages) {
         boolean cutOff = stages.settings().templates().isEmpty()
                 && stages.haproxy().filter(HaproxyStage::takesNoCommands).isPresent();
         if (stages.settings().haproxy().observed()) {
-            warnings.accept("Outrider only observes HAProxy, so no client moves here.");
+            warnings.accept("Outrider only observes HAProxy, so the drain moves no traffic on this node.");
         }
         if (unsteered.isEmpty() && !cutOff) {
             return;
         }
         String why = cutOff
-                ? "Outrider cannot use HAProxy's socket, so no client moves here. 'outrider status' says why."
+                ? "Outrider cannot use HAProxy's socket, so the drain moves no traffic on this node."
+                        + " 'outrider status' says why."
                 : "Outrider has found no backend in HAProxy for " + names(unsteered)
-                        + ", so those clients do not move here. " + ManagedServices.remedy(unsteered.getFirst());
+                        + ", so the drain does not move that traffic on this node. "
+                        + ManagedServices.remedy(unsteered.getFirst());
         if ((cutOff || unsteered.size() == covered.size()) && !forced && !actsElsewhere(target)) {
             throw new DrainRefusedException(target, why + " With --force the drain is saved anyway.");
         }

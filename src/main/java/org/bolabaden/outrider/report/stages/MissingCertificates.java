@@ -103,11 +103,12 @@ record MissingCertificates(
                 "no certificate yet",
                 usual
                         ? state
-                        : state + "; DNS leads the name to " + strayAddresses
+                        : state + "; DNS resolves the name to " + strayAddresses
                                 + ", unlike the other names of its domain",
                 usual
                         ? MORE
-                        : "If that is no node and no proxy in front of one, correct the name's record in DNS. " + MORE,
+                        : "If that address is neither a node nor a proxy in front of one, correct the name's record in DNS. "
+                                + MORE,
                 false);
     }
 

@@ -140,7 +140,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
                     throw new DrainRefusedException(
                             target,
                             "its sentinels have begun a failover of " + service
-                                    + ", and no primary elsewhere is proven after " + LONGEST_MOVE.toSeconds()
+                                    + ", and no new primary is confirmed after " + LONGEST_MOVE.toSeconds()
                                     + " s: look at 'outrider failovers'");
                 }
             }

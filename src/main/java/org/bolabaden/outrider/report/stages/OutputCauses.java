@@ -45,7 +45,11 @@ final class OutputCauses {
         return switch (output.state()) {
             case LIVE -> Optional.empty();
             case CHECKING -> Optional.of(beingChecked(output));
-            case PENDING -> cause(output, "is not what its proxy runs", "Have the proxy load the file.");
+            case PENDING ->
+                cause(
+                        output,
+                        "differs from the configuration that its proxy has loaded",
+                        "Have the proxy load the file.");
             case HELD ->
                 cause(
                         output,

@@ -20,7 +20,7 @@ public final class RequestMetrics {
                 "outrider_service_requests_total",
                 "Clients' requests of the service, or sessions where it does not speak HTTP. Each counts at one node.");
         counted.forEach(one -> sample(out, "", one).is(one.counts().requests()));
-        out.counter("outrider_service_errors_total", "What went wrong with requests of the service, by kind.");
+        out.counter("outrider_service_errors_total", "Errors of the service's requests, by kind.");
         counted.forEach(one -> errors(out, one));
         out.family(
                 "outrider_service_response_seconds",

@@ -20,7 +20,7 @@ record Headline(Condition condition, String text) {
             UnverifiedNames unverified) {
         String self = words.node(facts.self().name());
         if (facts.isolation().isPresent()) {
-            return new Headline(Condition.DOWN, self + " is cut off");
+            return new Headline(Condition.DOWN, self + " is isolated");
         }
         Optional<String> proxy =
                 facts.self().deadProxies().keySet().stream().sorted().findFirst();

@@ -15,17 +15,18 @@ final class LinkCause {
     static Cause of(VerdictPhrases words, Facts.OfNode node, Facts.MissingLink link, List<String> down) {
         String name = words.node(node.name());
         String via = words.node(link.via());
-        String served =
-                link.requests() ? "its containers' names are served by way of " + via : "it is heard by way of " + via;
+        String served = link.requests()
+                ? "requests for its containers are relayed through " + via
+                : "its status reports are relayed through " + via;
         return new Cause(
                 CauseKind.LINK,
                 node.name(),
                 down.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 "no direct link to " + name,
                 down.isEmpty() ? served : words.affected(down),
-                via + " reaches " + name + ", and this node does not"
+                via + " can reach " + name + ", but this node cannot"
                         + (node.why().isEmpty() ? "" : ": " + node.why()),
-                "Look at the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",
+                "Check the private network and the firewalls between the two nodes. With WireGuard: 'wg show'.",
                 node.since(),
                 Cause.About.ofNode(node.name()),
                 down);

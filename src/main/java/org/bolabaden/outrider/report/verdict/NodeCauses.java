@@ -245,10 +245,10 @@ final class NodeCauses {
                 CauseKind.ISOLATION,
                 self,
                 Condition.DOWN,
-                "this node seems cut off",
+                "this node seems isolated by a network partition",
                 "the other nodes' state is unknown",
                 cut.reason(),
-                "Look at this node's network, and at the page of another node.",
+                "Check this node's network, and run 'outrider status' on another node.",
                 cut.since(),
                 Cause.About.ofNode(self),
                 List.of());

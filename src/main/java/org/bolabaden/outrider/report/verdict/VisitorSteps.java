@@ -141,7 +141,7 @@ public final class VisitorSteps {
 
     private StepResult withoutFault(VisitorStep step) {
         if (destination.isEmpty() && faults.isEmpty()) {
-            return StepResult.unknown(step, "the name stays on this node, which has no checks for it");
+            return StepResult.unknown(step, "the host name is local only, so Outrider runs no health checks for it");
         }
         if (destination.isEmpty()) {
             return StepResult.unknown(
@@ -159,7 +159,7 @@ public final class VisitorSteps {
 
     private StepResult dns(List<String> addresses, boolean denied) {
         if (!hasFullName()) {
-            return StepResult.notNeeded(VisitorStep.DNS, host + " is no full host name");
+            return StepResult.notNeeded(VisitorStep.DNS, host + " is not a fully qualified host name");
         }
 
         if (!addresses.isEmpty()) {

@@ -42,7 +42,8 @@ public final class StateWriter {
             behind = false;
         } catch (IOException failed) {
             if (!behind) {
-                events.emit(Event.warn("state_not_written").reason(failed + "; goes on without: " + consequence));
+                events.emit(Event.warn("state_not_written")
+                        .reason(failed + "; Outrider keeps running without saving this state: " + consequence));
             }
             behind = true;
         }

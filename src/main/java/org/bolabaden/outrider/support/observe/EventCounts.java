@@ -25,10 +25,10 @@ public final class EventCounts {
 
     /** Registers the counters as metrics. */
     public void register(SampledMeters meters) {
-        meters.counters("outrider.events", "Events that were told, by name and level.", () -> told);
+        meters.counters("outrider.events", "Events logged, by name and level.", () -> told);
         meters.counters(
                 "outrider.events.suppressed",
-                "Events that were not told, because the same came too often of the same backend or service.",
+                "Events suppressed because they repeated too often for one backend or service.",
                 () -> suppressed);
     }
 }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 /** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {
     private static final int LONGEST = 200;
-    private static final String REFUSED_LOGIN = "refused the login";
+    private static final String REFUSED_LOGIN = "authentication failed";
 
     private ConnectionError() {}
 
@@ -32,7 +32,7 @@ public final class ConnectionError {
                     case ConnectException none ->
                         text.startsWith("Connection refused") ? "connection refused" : "cannot be reached: " + text;
                     case RedisProtocolException nonsense ->
-                        "hung up: " + text + "; expected a Redis or a Sentinel: see what listens there";
+                        "connection closed: " + text + "; expected a Redis or a Sentinel: see what listens there";
                     case RedisRefusedException refusal
                     when refusal.isOfLogin() ->
                         REFUSED_LOGIN + " (" + refusal.code() + "): see that the password file has its password";

@@ -80,7 +80,7 @@ public final class EnvironmentFile {
         Pattern begun = Pattern.compile("\\s*(?:export\\s+)?" + Pattern.quote(name) + "\\b.*");
         for (int at = 0; at < lines.size(); at++) {
             if (begun.matcher(lines.get(at)).matches()) {
-                throw new IOException(place(at) + ": no '=' behind " + name + ", expected " + name + "=VALUE");
+                throw new IOException(place(at) + ": no '=' after " + name + ", expected " + name + "=VALUE");
             }
         }
         return Optional.empty();

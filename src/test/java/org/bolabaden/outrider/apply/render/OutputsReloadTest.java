@@ -92,7 +92,7 @@ class OutputsReloadTest {
         assertThat(b.output()).hasContent("# b\nbackend redis\n weight 100");
         String reason = node.reason("reload_failed");
         assertThat(reason)
-                .startsWith(a.output() + ": was not made live: cannot bind :80; the old file is back")
+                .startsWith(a.output() + ": was not applied: cannot bind :80; the old file is back")
                 .doesNotContain("refused it");
         assertThat(Path.of(reason.substring(reason.lastIndexOf(' ') + 1)))
                 .content()

@@ -245,10 +245,10 @@ class TraefikNeedsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "10.0.0.0/8, has Docker's gateway 10.70.0.1",
-        "0.0.0.0/0, is no private network",
-        "wg0, is no private network",
-        "10.9.0.0/24, lacks the node 10.8.0.1"
+        "10.0.0.0/8, contains Docker's gateway 10.70.0.1",
+        "0.0.0.0/0, is not a private network",
+        "wg0, is not a private network",
+        "10.9.0.0/24, does not contain the node 10.8.0.1"
     })
     void aSubnetWithStrangersIsRefused(String subnet, String why) {
         assertUnknown(complete("").subnet(subnet), why);
@@ -278,9 +278,9 @@ class TraefikNeedsTest {
         assertUnknown(complete("").label("com.docker.swarm.service.name", "proxy"), "Swarm");
         assertUnknown(with("sh -c traefik"), "by a shell");
         assertUnknown(with("--api"), "no entry point");
-        assertUnknown(with("").file("/traefik.toml", "token = secret"), "/traefik.toml is no valid TOML");
+        assertUnknown(with("").file("/traefik.toml", "token = secret"), "/traefik.toml is not valid TOML");
         assertUnknown(with(HTTPS + "--providers.file.directory=/a").volume("rexray", "/x", "/a"), "cannot write");
-        assertUnknown(with("--entryPoints.https.address=203.0.113.5:443").network("host"), "listens at 203.0.113.5");
+        assertUnknown(with("--entryPoints.https.address=203.0.113.5:443").network("host"), "only on 203.0.113.5");
     }
 
     private static void assertUnknown(DescribedTraefik traefik, String words) {

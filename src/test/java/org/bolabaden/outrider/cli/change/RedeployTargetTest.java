@@ -85,7 +85,7 @@ class RedeployTargetTest {
                         List.of(service("a.example.org", "node1"), service("a.example.net", "node1")),
                         List.of(),
                         new LeftDrains(List.of())))
-                .hasMessage("'a' could be a.example.org, a.example.net: say which");
+                .hasMessage("'a' is ambiguous, it matches a.example.org, a.example.net: name one of them");
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ class KnownReleasesTest {
     @Test
     void aReleaseBeforeTheListIsNamed() {
         assertThat(releases.doubt("HAProxy", "2.4.30"))
-                .contains("HAProxy 2.4.30 is older than Outrider knows: expected 2.6 or newer");
+                .contains("HAProxy 2.4.30 is too old for Outrider: expected 2.6 or newer");
     }
 
     @ParameterizedTest

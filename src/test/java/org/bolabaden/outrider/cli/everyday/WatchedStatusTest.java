@@ -86,7 +86,7 @@ class WatchedStatusTest {
         assertThat(status().lines(
                                 terminal(false), new FullScreen.Size(24, 80), "no sidecar answers", AT.plusSeconds(7)))
                 .first()
-                .isEqualTo("as it was 7 s ago: no sidecar answers");
+                .isEqualTo("status from 7 s ago: no sidecar answers");
     }
 
     @Test

@@ -67,7 +67,8 @@ class CommonHabitsTest {
 
     @Test
     void aVariableInARuleIsNamedAsTheCause() throws Exception {
-        assertThat(imported(router("tls: {}").replace("a.org", "${SITE}"))).contains("it has a variable");
+        assertThat(imported(router("tls: {}").replace("a.org", "${SITE}")))
+                .contains("it contains an unresolved variable");
     }
 
     @Test
@@ -96,7 +97,7 @@ class CommonHabitsTest {
     @Test
     void serversBehindTwoPortsAreNotOnePool() throws Exception {
         assertThat(haproxy("listen a", "bind :81", "server a app:80", "listen b", "bind :82", "server b admin:80"))
-                .contains(SERVED, CLOSED, "it was at port 81", "# - b (");
+                .contains(SERVED, CLOSED, "it listened on port 81", "# - b (");
     }
 
     @Test
@@ -135,6 +136,6 @@ class CommonHabitsTest {
                                         "  services:\n",
                                         "  services:\n    old: {loadBalancer: {servers: [{url: 'http://old'}]}}\n")
                         + "    two: {rule: 'Host(`a.org`)', service: old, tls: {}}\n"))
-                .contains(SERVED, "takes the same requests");
+                .contains(SERVED, "matches the same requests");
     }
 }

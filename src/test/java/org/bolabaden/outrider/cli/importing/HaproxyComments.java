@@ -13,7 +13,8 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Decides whether the import of a haproxy.cfg said a difference. A comment counts only for the kind of difference that it names. */
 record HaproxyComments(ImportedRegistry imported) {
-    private static final Pattern ALSO_GETS = Pattern.compile("# it also gets (the hosts )?(\\S+); before.*");
+    private static final Pattern ALSO_GETS =
+            Pattern.compile("# this service now also gets (the hosts )?(\\S+); in haproxy[.]cfg.*");
 
     boolean say(HaproxyRequest request, Seen original, Seen ours) {
         Optional<Service> service =
@@ -35,9 +36,12 @@ record HaproxyComments(ImportedRegistry imported) {
             String asked = also.group(1) == null ? visit.path().replaceFirst("\\?.*", "") : visit.host();
             return asked.matches("(?i)" + also.group(2).replace(".", "[.]").replace("*", ".*"));
         }
-        return (note.contains("plain HTTP is now sent to HTTPS") && !visit.tls() && ours.kind() == Seen.Kind.REDIRECTED)
-                || (note.contains("is for some addresses") && !ours.isServed())
-                || (note.contains(" added to X-Role") && withoutRole(original).equals(withoutRole(ours)));
+        return (note.contains("plain HTTP is now redirected to HTTPS")
+                        && !visit.tls()
+                        && ours.kind() == Seen.Kind.REDIRECTED)
+                || (note.contains("matches only some source addresses") && !ours.isServed())
+                || (note.contains(" appended a value to the header X-Role")
+                        && withoutRole(original).equals(withoutRole(ours)));
     }
 
     private static Map<String, String> withoutRole(Seen seen) {

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.endtoend.rig.Visit;
 
 /** Decides whether an import has said a difference: by a comment of the right kind, about the router or the service of the request. */
 record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
-    private static final String MOVED = "it also took requests|it now gets requests|is now sent to /";
+    private static final String MOVED = "also matched requests|it now gets requests|is now redirected to /";
 
     /** Returns true if the answers are a redirect to the same URL in HTTPS. */
     static boolean isUpgrade(Visit visit, Seen seen) {
@@ -29,7 +29,7 @@ record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
         for (String line : imported.toString().lines().toList()) {
             if (line.matches("  \\S.*")) {
                 own = line.contains("# " + source(router) + " (");
-            } else if (own && line.contains("it also took requests")) {
+            } else if (own && line.contains("also matched requests")) {
                 notes.add(line);
             }
         }
@@ -38,14 +38,14 @@ record TraefikComments(TraefikOriginal original, ImportedRegistry imported) {
 
     private static String kind(Visit visit, Seen before, Seen now) {
         if (isUpgrade(visit, now)) {
-            return "it took plain HTTP|closed by allow";
+            return "also served it over plain HTTP|blocks all clients until";
         }
         if (!now.isServed()) {
-            return "closed by allow|the order of its middlewares|HAProxy answers 503";
+            return "blocks all clients until|the order of its middlewares|answers 503 for this service";
         }
         return Objects.equals(before.details().get("container"), now.details().get("container"))
                 ? "its value may be a secret|left out: accessControl"
-                : "its servers are one pool";
+                : "its servers are merged into one pool";
     }
 
     private boolean names(String line, String router) {

@@ -34,9 +34,9 @@ class DiscoveredDifferencesTest {
 
         assertThat(printed.toString().lines().map(line -> line.replaceAll(" {2,}", "  ")))
                 .containsExactly(
-                        "In services.yaml alone; no container's labels have them:",
+                        "Only in services.yaml, not in any container's labels:",
                         "  old.example.org  on node1",
-                        "In containers' labels alone; every node serves them:",
+                        "Only in container labels (every node serves them):",
                         "  wiki.example.org  on node1",
                         "Different; services.yaml decides:",
                         "  shop.example.org  on node1, node2 by services.yaml, on node3 by labels");

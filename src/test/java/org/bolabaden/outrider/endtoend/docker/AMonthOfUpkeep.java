@@ -159,7 +159,7 @@ class AMonthOfUpkeep {
     @Order(2)
     void aBrokenUpdateGetsNoVisitorAndTheWayBackWorks() {
         assertThat(redeploy(first, 1, "3", "wikki"))
-                .contains("500", "stays out", "the image was wiki:2")
+                .contains("500", "stays drained", "the image was wiki:2")
                 .doesNotContain("is back");
         eventually(() -> assertThat(type(second, 0, "outrider drains"))
                 .contains("its release failed")

@@ -58,7 +58,8 @@ class APowerCutAtTwoHosts {
                     "figure: the site takes writes " + outage.toSeconds() + " s after its host's power is back");
 
             assertThat(storedBootId(holder)).isNotEqualTo(firstBoot);
-            assertThat(holder.run("outrider status").said()).contains("db is served by this node's own record");
+            assertThat(holder.run("outrider status").said())
+                    .contains("db is served by the copy that this node last knew as active");
             both.getLast().boot();
             awaitWrite(both.getLast(), "/together");
             assertThat(NumberedWrites.rows(holder, "db-db-1")).contains("/before", "/after", "/together");

@@ -243,7 +243,7 @@ class OneCommandAHost {
         await().atMost(PATIENCE).until(() -> node(3).run("outrider peers").exit() == 1);
 
         assertThat(reader.type(node(3), "sudo outrider node remove 10.8.0.4 2>&1"))
-                .contains("which is not heard", "is removed", "still has the fleet's secrets");
+                .contains("which is unreachable", "is removed", "still has the fleet's secrets");
 
         assertThat(List.of("example.org", "*.example.org"))
                 .allSatisfy(name ->

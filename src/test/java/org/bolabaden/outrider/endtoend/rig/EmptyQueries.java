@@ -20,7 +20,7 @@ public final class EmptyQueries {
             entry("service: Errors by backend", "it is HAProxy's, whose backends fail no session"),
             entry("service: Changes of verdicts", NO_FLAPPING),
             entry("service: Penalty for flapping", NO_FLAPPING),
-            entry("failovers: Changes by how they ended", "no Redis fails over"));
+            entry("failovers: Changes by result", "no Redis fails over"));
 
     /** The metrics that alerts read. */
     public static final Map<String, String> METRICS = Map.ofEntries(

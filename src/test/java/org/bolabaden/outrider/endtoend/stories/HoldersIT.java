@@ -294,7 +294,8 @@ class HoldersIT {
         // Birch has no Outrider, so its HAProxy ends the wait by itself.
         Reports.eventually(() -> assertThat(isServed(birch, VAULT.atPort())).isTrue());
         Reports.eventually(() -> {
-            assertThat(Reports.overview(alder).toString()).contains("vault is served by this node's own record");
+            assertThat(Reports.overview(alder).toString())
+                    .contains("vault is served by the copy that this node last knew as active");
             assertThat(VAULT.urls()).allMatch(url -> isServed(alder, url));
         });
 
@@ -339,7 +340,7 @@ class HoldersIT {
     @Order(9)
     void aSecondProjectThatTraefikMixesInIsAnErrorAndDoesNotOutliveTheHolder() {
         runNotes(alder, "notes2", "");
-        awaitWords("/api/v1/overview", "two copies of notes.example.org have had clients");
+        awaitWords("/api/v1/overview", "two copies of notes.example.org have served clients");
 
         alder.docker().remove("notes");
         awaitWords("/api/v1/overview", "notes.example.org is down: the copy on alder is refused");

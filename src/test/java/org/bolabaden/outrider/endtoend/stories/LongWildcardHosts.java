@@ -57,7 +57,7 @@ class LongWildcardHosts {
                                     .formatted(PublicDns.ADDRESS, site.dns.key(), node.publicAddress()))
                     .restart();
 
-            eventually(() -> assertThat(site.logs()).contains("*.apps.example.org: proven by dns-01"));
+            eventually(() -> assertThat(site.logs()).contains("*.apps.example.org: validated by dns-01"));
             eventually(() -> assertThat(node.outrider().run("status").text())
                     .contains("All is well")
                     .doesNotContain("DNS-01"));

@@ -113,8 +113,8 @@ class MissingLinkIT {
                 .isEqualTo(cedar.name());
         fleet.visitor(Source.LAN).awaitStatus(200, alder, Sites.url("list"));
         assertNoStrangerPassesAGuardAtAlder();
-        Reports.awaitOutput(alder, "peers", "no direct link: it is heard by way of birch");
-        Reports.awaitOutput(alder, "discovered", "no direct link: the requests go by way of birch");
+        Reports.awaitOutput(alder, "peers", "no direct link: its status is relayed through birch");
+        Reports.awaitOutput(alder, "discovered", "no direct link: requests are relayed through birch");
 
         fleet.network().linkDown(cedar.name());
 

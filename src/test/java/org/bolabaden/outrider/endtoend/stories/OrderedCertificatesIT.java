@@ -55,7 +55,9 @@ class OrderedCertificatesIT {
 
             String shown = site.awaitAllShowAnother("");
             Reports.eventually(() -> assertThat(site.logs())
-                    .contains("at-birch.example.org: proven by http-01", "at-cedar.example.org: proven by http-01"));
+                    .contains(
+                            "at-birch.example.org: validated by http-01",
+                            "at-cedar.example.org: validated by http-01"));
             assertThat(site.authority.issued()).isEqualTo(3);
             int renewals = Integer.getInteger("outrider.renewals", 1);
             try (KeptLoad load =
@@ -136,7 +138,7 @@ class OrderedCertificatesIT {
 
             nodes.forEach(node -> Reports.eventually(
                     () -> assertThat(node.outrider().log()).as(site::logs).contains("certificate_taken")));
-            assertThat(site.logs()).contains("*.example.org, example.org: proven by dns-01");
+            assertThat(site.logs()).contains("*.example.org, example.org: validated by dns-01");
             assertThat(site.authority.issued()).as(site::logs).isOne();
 
             site.authority.stop();

@@ -156,7 +156,7 @@ class OwnersIT {
                 assertThat(told(alder, "route_contested", "photos.example.org")).isOne());
         Sites.awaitHeard(fleet, birch, alder);
         assertThat(answers("photos", alder, cedar)).containsOnly("401");
-        assertThat(alder.outrider().log()).contains("with a login", "give both the same login");
+        assertThat(alder.outrider().log()).contains("with authentication", "give both the same authentication");
 
         cedar.unlabel("photos");
         eventually(() ->

@@ -297,7 +297,7 @@ class PassThroughIT {
         Sites.awaitHeard(fleet, birch, cedar);
         Sites.awaitHeard(fleet, birch, alder);
         assertThat(cedar.outrider().run("explain", "files.example.org").text())
-                .containsPattern("→ alder:443 .*passed through")
+                .containsPattern("→ alder:443 .*by TLS passthrough")
                 .containsPattern("birch:443 .*stands by")
                 .doesNotContain("for -:", "it passes its checks");
         assertThat(cedar.outrider().run("status", "--all").text()).contains("files.example.org:443");

@@ -105,7 +105,7 @@ class ServiceByNameIT {
                 .containsPattern("db +from alder by outrider.tcp")
                 .containsPattern("cache +from alder by services.yaml")
                 .contains("connect to db:5432", "extra_hosts: [\"db:host-gateway\"]", "connect to cache:6379")
-                .doesNotContain("no node offers anything", "✕");
+                .doesNotContain("no node has a route from container labels", "✕");
         assertThat(other.outrider().run("explain", "db").text()).contains("extra_hosts: [\"db:host-gateway\"]");
     }
 

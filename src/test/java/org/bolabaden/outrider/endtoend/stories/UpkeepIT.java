@@ -210,7 +210,9 @@ class UpkeepIT {
         Pki.Programs.Ended broken =
                 owner.redeploys(() -> alder.write("release", "500"), "--timeout=6s", "shop.example.org");
 
-        assertThat(broken.text()).contains("500", "stays out", "to go back").doesNotContain("is back");
+        assertThat(broken.text())
+                .contains("500", "stays drained", "to roll back")
+                .doesNotContain("is back");
         assertThat(broken.exit()).isOne();
         assertThat(answers(shop)).extracting(Answer::body).containsOnly("birch");
         assertThat(alder.outrider().get("/api/v1/drains").body())

@@ -118,7 +118,7 @@ class ClaimTest {
 
     @Test
     void theDescriptionNamesTheNodeTheApplicationAndItsGuard() {
-        assertThat(of(ALDER, "shop", 5).login().build().description()).isEqualTo("alder (shop, with a login)");
+        assertThat(of(ALDER, "shop", 5).login().build().description()).isEqualTo("alder (shop, with authentication)");
         assertThat(OWNER.description()).isEqualTo("alder (shop)");
         assertThat(listing(of(ALDER, "shop", 5), "192.0.2.0/24", "10.8.0.0/24")
                         .build()

@@ -47,7 +47,8 @@ class NameOwnersFilesTest {
     void aHostThatDiscoveryExcludesIsForbiddenToEveryNode() throws Exception {
         NameOwners owners = owners("discovery: {names: ['!shop.example.org']}");
 
-        assertThat(owners.whyNot(SHOP, BIRCH)).hasValue("services.yaml does not leave shop.example.org to labels");
+        assertThat(owners.whyNot(SHOP, BIRCH))
+                .hasValue("services.yaml does not allow container labels to define shop.example.org");
         assertThat(owners.whyNot("blog.example.org", BIRCH)).isEmpty();
     }
 

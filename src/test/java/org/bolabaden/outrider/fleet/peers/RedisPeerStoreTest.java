@@ -180,7 +180,7 @@ class RedisPeerStoreTest {
 
         await().atMost(SOON).until(() -> ears.faults().size() > 1);
 
-        assertThat(ears.faults().getFirst()).contains("no primary is offered", "peers.redis");
+        assertThat(ears.faults().getFirst()).contains("no primary is confirmed", "peers.redis");
     }
 
     @Test

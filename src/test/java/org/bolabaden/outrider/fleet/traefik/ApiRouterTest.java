@@ -206,7 +206,7 @@ class ApiRouterTest {
                     .untilAsserted(() -> assertThatThrownBy(
                                     () -> find(traefik.provided(), candidates(traefik.port("websecure"))))
                             .hasMessageStartingWith(
-                                    "the entry point's middleware guard@file (judging by Traefik's files) is in the way: it answers 401")
+                                    "the entry point's middleware guard@file (judging by Traefik's files) blocks access to Traefik's API: it answers 401")
                             .hasMessageContaining("api.insecure"));
 
             assertThat(own.isPending()).isFalse();

@@ -58,7 +58,7 @@ class UserFileTest {
                 .singleElement()
                 .satisfies(name -> {
                     assertThat(name.fault().outage()).isFalse();
-                    assertThat(name.fault().why()).isEqualTo("/dynamic/site.yaml:6 on node1 is no valid YAML");
+                    assertThat(name.fault().why()).isEqualTo("/dynamic/site.yaml:6 on node1 is not valid YAML");
                 });
     }
 

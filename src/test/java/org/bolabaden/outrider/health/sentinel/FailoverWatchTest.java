@@ -72,10 +72,10 @@ class FailoverWatchTest {
             RedisProcess replica = fleet.redis().get(1);
 
             replica.ask("ACL", "SETUSER", "default", "-ping");
-            awaitCauses(following, "Sentinels call the replica at " + replica.endpoint() + " down");
+            awaitCauses(following, "Sentinels report the replica at " + replica.endpoint() + " as down");
             replica.ask("ACL", "SETUSER", "default", "+ping");
             replica.freeze();
-            awaitCauses(following, replica.endpoint() + " is down: Sentinel calls it down at");
+            awaitCauses(following, replica.endpoint() + " is down: Sentinel reports it as down at");
 
             replica.thaw();
             awaitCauses(following);

@@ -126,7 +126,7 @@ class StalledFailoverTest {
     private List<String> stalled() {
         return following.stage().causes(Instant.now()).stream()
                 .map(cause -> cause.title() + ": " + cause.why())
-                .filter(text -> text.startsWith("no failover of redis-main comes"))
+                .filter(text -> text.startsWith("the failover of redis-main is stalled"))
                 .toList();
     }
 

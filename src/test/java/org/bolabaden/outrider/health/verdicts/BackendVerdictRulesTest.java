@@ -188,7 +188,7 @@ class BackendVerdictRulesTest {
         assertThat(health.verdict().rule()).isEqualTo(DecidingRule.ISOLATION);
         assertThat(health.verdict().reason())
                 .isEqualTo("2 checks in a row failed, the last: connect_timeout; but no other host has"
-                        + " responded since, so this node may be cut off: the backend keeps its state");
+                        + " responded since, so this node may be isolated: the backend keeps its state");
     }
 
     @Test

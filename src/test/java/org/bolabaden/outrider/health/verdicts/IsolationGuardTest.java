@@ -149,7 +149,7 @@ class IsolationGuardTest {
 
         assertThat(network.board.isolation().orElseThrow().reason())
                 .isEqualTo("no other host answers (node0, node1, node2), nor any witness (node99):"
-                        + " this node seems to be cut off; all remote backends keep their state");
+                        + " this node seems to be isolated; all remote backends keep their state");
         assertThat(network.board.verdicts().values()).allSatisfy(verdict -> {
             assertThat(verdict.up()).isTrue();
             assertThat(verdict.rule()).isEqualTo(DecidingRule.ISOLATION);

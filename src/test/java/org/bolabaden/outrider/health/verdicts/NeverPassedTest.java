@@ -106,7 +106,8 @@ class NeverPassedTest {
         assertThat(verdict(ONE).rule()).isEqualTo(DecidingRule.NEVER_PASSED);
         assertThat(verdict(ONE).adopted()).isTrue();
         assertThat(verdict(ONE).reason())
-                .startsWith("it was serving and stays, though our check has never passed: GET /: status:404.")
+                .startsWith(
+                        "it was serving and stays in service, though Outrider's health check has never passed: GET /: status:404.")
                 .contains("check: {expect: {status: 404}}");
         assertThat(changes).hasSize(1);
     }

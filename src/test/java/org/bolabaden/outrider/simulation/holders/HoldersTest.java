@@ -147,7 +147,9 @@ class HoldersTest {
         assertThat(writes()).containsOnly("");
         fleet.pass(Duration.ofSeconds(30));
         assertThat(writes()).containsExactly("shop@node1", "");
-        assertThat(node(1).causes()).extracting(Cause::title).containsExactly("db is served by this node's own record");
+        assertThat(node(1).causes())
+                .extracting(Cause::title)
+                .containsExactly("db is served by the copy that this node last knew as active");
 
         node(1).startOutrider();
         assertThat(node(1).write(5432)).containsExactly(shop);

@@ -80,8 +80,10 @@ final class DnsAnswers implements ChallengeAnswers {
 
     private OrderException unpublished(ZoneException why) {
         String remedy = why.isForeign()
-                ? "a wildcard needs its zone at the provider of dns:; move it there, or put a certificate into certificates.import_dir"
-                : "check dns:, and that its key or token may change TXT records of " + PREFIX + "NAME";
+                ? "a wildcard certificate needs its zone at the DNS provider under 'dns:' in watcher.yaml;"
+                        + " move it there, or put a certificate into certificates.import_dir"
+                : "check 'dns:' in watcher.yaml, and that its key or token may change TXT records of " + PREFIX
+                        + "NAME";
         return OrderException.local(
                         "the TXT record of the challenge could not be published: " + why.getMessage(), remedy)
                 .ofChallenge(failed, remedy);
@@ -93,7 +95,7 @@ final class DnsAnswers implements ChallengeAnswers {
             return refusal;
         }
         String remedy = lacking.isEmpty()
-                ? "check that dns: changes the zone that the domain's public name servers serve"
+                ? "check that 'dns:' in watcher.yaml names the zone that the domain's public name servers serve"
                 : "the name server " + lacking.getFirst()
                         + " did not show the TXT record to this node: check that it follows the zone that"
                         + " dns: changes";

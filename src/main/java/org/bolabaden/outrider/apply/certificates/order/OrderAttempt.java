@@ -54,7 +54,8 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
 
     /** Goes on to the next kind only after a failure that the authority has not counted. */
     private Optional<Validation> tryInTurn(List<ChallengeAnswers> kinds) throws InterruptedException {
-        OrderException last = OrderException.local("dns: was removed during the request", AcmeFailures.TRIED_AGAIN);
+        OrderException last = OrderException.local(
+                "'dns:' was removed from watcher.yaml during the certificate request", AcmeFailures.TRIED_AGAIN);
         for (ChallengeAnswers kind : kinds) {
             try {
                 return Optional.of(place(kind));

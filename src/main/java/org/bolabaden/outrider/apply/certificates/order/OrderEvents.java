@@ -27,13 +27,13 @@ final class OrderEvents {
     void issued(CertificateFacts certificate, ChallengeAnswers by, Duration took) {
         counts.merge("issued", 1L, Long::sum);
         events.emit(Event.info("certificate_ordered")
-                .reason(certificate.names() + ": proven by " + by.type() + ", valid until " + certificate.notAfter())
+                .reason(certificate.names() + ": validated by " + by.type() + ", valid until " + certificate.notAfter())
                 .took(took));
     }
 
     void accountReplaced(OrderException refusal) {
         events.emit(Event.warn("certificate_account_replaced")
-                .reason(refusal.reason() + "; this node goes on with a new account"));
+                .reason(refusal.reason() + "; this node continues with a new account at the CA"));
     }
 
     /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */
@@ -53,7 +53,7 @@ final class OrderEvents {
     void failing(Set<NameSet> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered")
-                    .reason("no certificate request that failed here is open any more"));
+                    .reason("this node has no failed certificate requests left"));
         }
     }
 

@@ -55,7 +55,8 @@ final class OrderFiles {
             return newAccount();
         } catch (IOException | GeneralSecurityException unusable) {
             // The exception's message is left out, because it may quote part of the key.
-            events.emit(Event.warn("state_unreadable").reason(account + " is no key; this node makes a new account"));
+            events.emit(Event.warn("state_unreadable")
+                    .reason(account + " is not a valid key; this node creates a new account at the CA"));
             return newAccount();
         }
     }

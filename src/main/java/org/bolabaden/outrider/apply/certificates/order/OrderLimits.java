@@ -75,7 +75,7 @@ final class OrderLimits {
                             set -> domain(set).equals(domain(names)),
                             PER_DOMAIN + beyond,
                             "this domain",
-                            "a wildcard by dns: needs only one")
+                            "a wildcard certificate, which needs 'dns:' in watcher.yaml, would cover all subdomains")
                     .ifPresent(limits::add);
         }
         if (!forced && held.isEmpty()) {

@@ -89,7 +89,7 @@ record AddressFinder(HttpCaller web) {
         }
         return type -> known(
                 AddressVote.of(answers, type, source.agree()),
-                "not " + source.agree() + " echo services agree on an address for " + type + ": "
+                "fewer than " + source.agree() + " IP echo services agree on an address for " + type + ": "
                         + String.join(", ", said));
     }
 
@@ -104,7 +104,7 @@ record AddressFinder(HttpCaller web) {
         }
         InetAddress address = InetAddress.ofLiteral(text);
         if (!PublicAddress.isPublic(address)) {
-            throw new IOException(text + " is no public address");
+            throw new IOException(text + " is not a public address");
         }
         return address;
     }

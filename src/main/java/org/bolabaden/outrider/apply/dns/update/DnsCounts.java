@@ -46,7 +46,7 @@ record DnsCounts(MeterRegistry meters, BooleanSupplier outOfStep) {
 
     private Counter counter(String result) {
         return Counter.builder("outrider.dns.updates")
-                .description("Looks at the zone of this node's public records, by how they ended.")
+                .description("Reads of the DNS zone that has this node's public records, by result.")
                 .tag("result", result)
                 .register(meters);
     }

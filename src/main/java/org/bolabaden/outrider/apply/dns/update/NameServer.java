@@ -76,7 +76,7 @@ record NameServer(Endpoint endpoint) {
             // All these failures get the same message, so that the outage is reported only once.
             throw new IOException("it cannot be reached over TCP; start it, or correct dns.server", gone);
         } catch (BufferUnderflowException cut) {
-            throw new IOException("the answer is cut off", cut);
+            throw new IOException("the DNS response is truncated", cut);
         }
     }
 
@@ -88,7 +88,7 @@ record NameServer(Endpoint endpoint) {
         WireMessage.Answer read = WireMessage.read(answer);
         int id = ((message[0] & 0xff) << 8) | (message[1] & 0xff);
         if (read.id() != id) {
-            throw new IOException("the answer is to another question");
+            throw new IOException("the DNS response does not match the query");
         }
         return read;
     }

@@ -71,9 +71,9 @@ final class ProxyHealthCheck implements AutoCloseable {
         now.dead()
                 .ifPresentOrElse(
                         why -> fault.begins(() -> Event.warn("edge_unhealthy")
-                                .reason("our own proxies do not answer" + asked + ": " + why)),
-                        () -> fault.ends(
-                                () -> Event.info("edge_healthy").reason("our own proxies answer" + asked + " again")));
+                                .reason("this node's proxies do not answer" + asked + ": " + why)),
+                        () -> fault.ends(() ->
+                                Event.info("edge_healthy").reason("this node's proxies answer" + asked + " again")));
         return pause;
     }
 

@@ -42,7 +42,7 @@ record RecordInput(boolean drained, Optional<String> edge, Map<String, String> u
         if (drained && settings.withdrawal().onDrain()) {
             return Optional.of("this node is drained");
         }
-        return edge.map(why -> "our own proxies do not answer: " + why);
+        return edge.map(why -> "this node's proxies do not answer: " + why);
     }
 
     /** Returns this node's desired records. */
@@ -62,8 +62,8 @@ record RecordInput(boolean drained, Optional<String> edge, Map<String, String> u
         if (!settings.types().contains(type)) {
             return new DesiredRecord.Withdrawn(Optional.empty(), "dns.types has no " + type);
         }
-        DesiredRecord found =
-                addresses.getOrDefault(type, new DesiredRecord.Unknown("the address was not looked for yet"));
+        DesiredRecord found = addresses.getOrDefault(
+                type, new DesiredRecord.Unknown("this node's public address has not been looked up yet"));
         Optional<InetAddress> address =
                 found instanceof DesiredRecord.Present known ? Optional.of(known.address()) : Optional.empty();
         return withdrawal(settings)

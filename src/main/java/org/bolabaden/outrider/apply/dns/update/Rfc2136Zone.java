@@ -176,7 +176,8 @@ final class Rfc2136Zone implements Zone {
             int rcode = server.update(settings.zone(), demands, changes(change), key())
                     .rcode();
             if (UNMET.contains(rcode)) {
-                throw ZoneException.conflict("name server " + settings.server() + ": another node was faster");
+                throw ZoneException.conflict(
+                        "name server " + settings.server() + ": another node changed the zone at the same time");
             }
             if (rcode != 0) {
                 throw new IOException(NameServer.words(rcode));

@@ -31,7 +31,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
             "hmac-sha384", "HmacSHA384",
             "hmac-sha512", "HmacSHA512");
     private static final Map<Integer, String> ERRORS = Map.of(
-            16, "the server does not take the signature: the secret is wrong (BADSIG)",
+            16, "the server rejects the TSIG signature: the secret is wrong (BADSIG)",
             17, "the server does not know the key (BADKEY)",
             18, "the clocks of this node and the server differ too much (BADTIME)",
             22, "the server wants a longer signature (BADTRUNC)");
@@ -130,7 +130,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
         byte[] other = new byte[data.getShort() & 0xffff];
         data.get(other);
         if (error != 0) {
-            throw new IOException(ERRORS.getOrDefault(error, "the server does not take the signature (" + error + ")"));
+            throw new IOException(ERRORS.getOrDefault(error, "the server rejects the TSIG signature (" + error + ")"));
         }
         byte[] expected = mac(new Wire()
                 .sized(requestMac.array())
@@ -138,7 +138,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
                 .bytes(variables(signedAt, fudge, error, other))
                 .toBytes());
         if (!word.equals(algorithm) || !MessageDigest.isEqual(expected, mac)) {
-            throw new IOException("the answer is not signed with our key");
+            throw new IOException("the answer is not signed with the configured TSIG key");
         }
         if (Math.abs(seconds - signedAt) > fudge) {
             throw new IOException("the clocks of this node and the server differ too much");

@@ -93,7 +93,7 @@ final class WireMessage {
                     tsig,
                     Bytes.of(unsigned(message, end, tsig.size())));
         } catch (BufferUnderflowException | IllegalArgumentException cut) {
-            throw new IOException("the answer is cut off", cut);
+            throw new IOException("the DNS response is truncated", cut);
         }
     }
 

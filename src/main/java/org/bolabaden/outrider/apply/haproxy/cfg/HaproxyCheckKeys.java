@@ -34,7 +34,7 @@ public record HaproxyCheckKeys(CheckDraft draft) {
             case "httpchk" -> new HaproxyHttpCheckKeys(draft).say(option.orElseThrow(), httpSteps, http);
             case "tcp-check" -> check.script(tcpSteps, http);
             case "redis-check" -> draft.mapping("check").put("type", "redis");
-            default -> draft.lacks(option.orElseThrow() + ": the check only connects");
+            default -> draft.lacks(option.orElseThrow() + ": the health check is only a TCP connect");
         }
         Stream.concat(
                         kind.equals("httpchk") ? Stream.empty() : httpSteps.stream(),

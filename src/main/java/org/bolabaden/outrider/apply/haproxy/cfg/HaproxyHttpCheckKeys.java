@@ -85,7 +85,7 @@ record HaproxyHttpCheckKeys(CheckDraft draft) {
         if (name.equalsIgnoreCase("host")) {
             check().put("host", value);
         } else if (CheckDraft.maybeSecret(name)) {
-            draft.note("add " + name + " to check.headers: its value may be a secret");
+            draft.note("add " + name + " to check.headers by hand: its value may be a secret, so it was not copied");
         } else if (!name.equalsIgnoreCase("connection")) {
             check().withObjectProperty("headers").put(name, value);
         }

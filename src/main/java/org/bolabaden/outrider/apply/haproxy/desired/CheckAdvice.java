@@ -48,9 +48,9 @@ public final class CheckAdvice {
                     .flatMap(backend -> bound(backend, mapping, actual).stream())
                     .anyMatch(ServerState::serving);
             if (!down.isEmpty() && otherServes) {
-                lines.add(service.name() + ": HAProxy's own check holds " + names(down)
-                        + " down, which ours may not see. So that Outrider runs"
-                        + " the same health check, write into services.yaml: " + remedy(service, down.getFirst()));
+                lines.add(service.name() + ": HAProxy's own check marks " + names(down)
+                        + " down, which Outrider's check may miss. So that Outrider runs the same health check, write"
+                        + " into services.yaml: " + remedy(service, down.getFirst()));
             }
         }
         return lines;

@@ -163,7 +163,7 @@ record FollowedServices(
                     CauseKind.HAPROXY_DIFFERS,
                     "",
                     Condition.WELL,
-                    "some servers are left to HAProxy",
+                    "some HAProxy servers are not managed by Outrider",
                     named + (leftOut.size() > MAX_NAMED ? " and " + (leftOut.size() - MAX_NAMED) + " more" : ""),
                     "Outrider checks and drains only a server that has an IP address and a port of its own.",
                     "",

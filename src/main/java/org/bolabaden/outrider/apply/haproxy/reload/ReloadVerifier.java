@@ -105,7 +105,7 @@ final class ReloadVerifier {
             return follows(applier.get(), pid, end)
                     ? Optional.empty()
                     : Optional.of("HAProxy has reloaded, but its new worker " + pid
-                            + " is not yet proven to follow the plan");
+                            + " is not yet confirmed to have the intended server states and weights");
         }
         return runtime.isEmpty() || answers(pid, end)
                 ? Optional.empty()

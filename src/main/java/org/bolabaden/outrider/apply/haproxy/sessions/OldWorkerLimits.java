@@ -58,7 +58,8 @@ final class OldWorkerLimits {
                     .filter(session -> isOverdue(session.server(), now))
                     .toList();
             if (overdue.size() < all.size() && ++kept > MAX_WORKERS) {
-                cuts.add(new Cut(worker.getKey(), all, MAX_WORKERS + " younger old workers have sessions too"));
+                cuts.add(new Cut(
+                        worker.getKey(), all, MAX_WORKERS + " more recent old workers also have open sessions"));
             } else if (!overdue.isEmpty()) {
                 cuts.add(new Cut(
                         worker.getKey(),

@@ -240,7 +240,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
                         .backend(late.endpoint())
                         .reason(
                                 late.whole()
-                                        ? late.left() + " are left, though they are shut again and again"
+                                        ? late.left() + " are left, despite repeated 'shutdown sessions' commands"
                                         : "not every worker of HAProxy answers, so some sessions may be left")
                         .took(late.since()));
         }

@@ -67,8 +67,7 @@ public record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Suppli
                 "outrider_upstream_requests_total",
                 "Requests that HAProxy sent to the backend, or sessions where it does not speak HTTP.");
         backends.forEach(one -> one.in(out).is(one.traffic().requests()));
-        out.counter(
-                "outrider_upstream_errors_total", "What went wrong in HAProxy with requests to the backend, by kind.");
+        out.counter("outrider_upstream_errors_total", "Errors of HAProxy's requests to the backend, by kind.");
         backends.forEach(one -> errors(out, one));
         out.gauge("outrider_upstream_sessions", "Sessions to the backend that are open in HAProxy.");
         backends.forEach(one -> one.in(out).is(one.traffic().sessions()));
@@ -76,11 +75,11 @@ public record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Suppli
         backends.removeIf(one -> one.traffic().requests() == 0);
         out.gauge(
                 "outrider_upstream_connect_seconds",
-                "Mean time in which the backend took HAProxy's last 1024 connections.");
+                "Mean connect time of HAProxy's last 1024 connections to the backend.");
         backends.forEach(one -> one.in(out).is(one.traffic().connectMillis() / MILLIS));
         out.gauge(
                 "outrider_upstream_response_seconds",
-                "Mean time in which the backend answered HAProxy's last 1024 requests.");
+                "Mean response time of HAProxy's last 1024 requests to the backend.");
         backends.removeIf(one -> !one.traffic().http());
         backends.forEach(one -> one.in(out).is(one.traffic().responseMillis() / MILLIS));
     }

@@ -57,8 +57,8 @@ final class MissingNames implements ValueResolver {
         Object base = bases.isEmpty() ? null : bases.getLast();
         String place = " in {" + expression + "}";
         if (base == null) {
-            return "there is no `" + name + "`" + place + ", because what it is asked of is nothing here; "
-                    + "ask for that first, with {#if …}";
+            return "there is no `" + name + "`" + place
+                    + ", because its parent value is null here; test that value first with {#if …}";
         }
         if (base instanceof TemplateModel || base instanceof Mapper) {
             return "there is no `" + name + "`" + place + hint("there are: ", scope());

@@ -55,7 +55,7 @@ final class RenderBudget {
         nextLook = Deadline.after(left);
         if (!left.isPositive()) {
             throw new RunawayException(
-                    at, "rendering takes longer than " + limits.seconds() + ", the most it may; does a loop run away?");
+                    at, "rendering takes longer than " + limits.seconds() + ", the limit; check the template's loops");
         }
     }
 
@@ -95,7 +95,7 @@ final class RenderBudget {
     void hold(Origin at, long bytes) {
         if (bytes > limits.bytes()) {
             throw new RunawayException(
-                    at, "the rendered text exceeds " + limits.size() + ", the most it may have; does a loop run away?");
+                    at, "the rendered text exceeds " + limits.size() + ", the limit; check the template's loops");
         }
         held = bytes;
     }

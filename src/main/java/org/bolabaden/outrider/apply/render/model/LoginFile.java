@@ -77,14 +77,14 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
                             .matches()) {
                 hashes.put(login.group(1), login.group(2));
             } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#") && faults.size() < MAX_FAULTS) {
-                faults.add("basic_auth: " + file + ":" + (at + 1) + ": is no login that "
+                faults.add("basic_auth: " + file + ":" + (at + 1) + ": is not a user and password hash that "
                         + (proxy == Proxy.HAPROXY ? "HAProxy" : "Traefik")
                         + " can verify, and admits no client; expected a line of htpasswd -B");
             }
         }
         if (hashes.isEmpty() && faults.isEmpty()) {
             faults.add("basic_auth: " + file
-                    + ": has no login, so that all clients are refused; expected a line of htpasswd -B");
+                    + ": lists no user, so all clients are refused; expected a line of htpasswd -B");
         }
         return new LoginFile(hashes, faults);
     }

@@ -45,7 +45,7 @@ public final class RateAdvice {
             costs.add("max_body buffers every request and its answer, which holds streams back");
         }
         if (service.cache() != null && service.routers().cached()) {
-            costs.add("cache marks no answer");
+            costs.add("'cache' sets no Cache-Control header");
         }
         return costs.isEmpty() || service.routers().layers() != null
                 ? Stream.empty()

@@ -73,6 +73,6 @@ public record ShareRouter(int priority, String to, List<String> urls) {
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
     @Override
     public String toString() {
-        return "a busy copy's visitors to " + urls;
+        return "a busy copy's clients to " + urls;
     }
 }

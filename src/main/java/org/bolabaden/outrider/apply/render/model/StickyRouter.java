@@ -46,6 +46,6 @@ public record StickyRouter(int priority, String ownCookie, String to) {
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
     @Override
     public String toString() {
-        return "visitors without " + ownCookie;
+        return "clients without " + ownCookie;
     }
 }

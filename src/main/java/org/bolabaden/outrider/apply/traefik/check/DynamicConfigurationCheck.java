@@ -157,7 +157,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     private static Set<String> names(String text) {
         Set<String> names = new LinkedHashSet<>();
         if (ProvidedFile.isTemplated(text)) {
-            names.add("what its Go templates ('{{') make");
+            names.add("the output of its Go templates ('{{')");
         }
         ProvidedFile.read(Path.of(""), text, new FileFindings(Path.of(""))).ifPresent(file -> {
             for (Kind kind : Kind.values()) {

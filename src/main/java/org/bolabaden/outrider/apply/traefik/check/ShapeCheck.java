@@ -71,8 +71,8 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         } else if (expected instanceof Shape.Since since && !version.isAtLeast(since.release())) {
             findings.add(
                     entry.line(),
-                    unknown(path.get(), key) + ": Traefik has it since " + since.release()
-                            + ", and the one beside us is " + version);
+                    unknown(path.get(), key) + ": this key needs Traefik " + since.release() + ", but this node runs "
+                            + version);
         } else {
             check(expected, full, entry.line(), entry.value());
         }

@@ -27,7 +27,8 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
         List<String> hosts = places.stream().map(Place::host).distinct().toList();
         List<String> paths = places.stream().map(Place::path).distinct().toList();
         if (places.size() != hosts.size() * paths.size()) {
-            throw new IllegalArgumentException("its hosts have different paths, expected a service for each");
+            throw new IllegalArgumentException(
+                    "it has different paths for different hosts; write one service per host");
         }
         return new RuleHosts(hosts, paths.contains("") ? List.of() : paths);
     }
@@ -42,7 +43,7 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
                         .reduce(RuleHosts::both)
                         .orElseThrow();
             case Rule.Not not ->
-                throw new IllegalArgumentException("it leaves requests out, expected a service of their own for those");
+                throw new IllegalArgumentException("it excludes some requests; write a separate service for those");
 
             case Rule.Matcher one ->
                 one.arguments().stream()
@@ -63,7 +64,7 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
 
     private static String either(String one, String other, String all) {
         if (!one.equals(all) && !other.equals(all)) {
-            throw new IllegalArgumentException("it asks for two hosts or paths at once");
+            throw new IllegalArgumentException("it requires two different hosts or paths in one request");
         }
         return one.equals(all) ? other : one;
     }
@@ -82,12 +83,13 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
             case "pathprefix" -> new Place(EVERY, argument.replaceFirst("/$", ""));
             default ->
                 throw new IllegalArgumentException(
-                        "it goes by " + matcher + ", and services.yaml by hosts and beginnings of paths");
+                        "it matches on " + matcher + ", but services.yaml matches only hosts and path prefixes");
         };
     }
 
     private static String host(String text) {
         return HostPattern.parse(text.toLowerCase(Locale.ROOT))
-                .orElseThrow(() -> new IllegalArgumentException("its host is no name, and no pattern that * can say"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "its host is neither a host name nor a pattern that a * wildcard can express"));
     }
 }

@@ -106,7 +106,7 @@ public final class ServiceDraft implements Finding, CheckDraft {
     /** Sets a header. If its value may be a secret, only a note is added, so that the value is not printed. */
     public void header(String key, String header, String value) {
         if (!value.isEmpty() && CheckDraft.maybeSecret(header)) {
-            notes.add("add " + header + " to " + key + ": its value may be a secret");
+            notes.add("add " + header + " to " + key + " by hand: its value may be a secret, so it was not copied");
         } else {
             mapping(key).put(header, value);
         }
@@ -116,7 +116,7 @@ public final class ServiceDraft implements Finding, CheckDraft {
     public void login(String list) {
         String file = "secrets/" + list.replaceAll("[^A-Za-z0-9_-]", "-") + ".htpasswd";
         keys.put("basic_auth", file);
-        notes.add("nobody gets in until the users of " + list + " are in " + file);
+        notes.add("basic auth refuses all clients until you copy the users of " + list + " into " + file);
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class ServiceDraft implements Finding, CheckDraft {
     /** Makes the imported service refuse all clients, with a comment that gives the reason after "because". */
     public void closeBecause(String reason) {
         closed = true;
-        notes.add("closed by allow, because " + reason);
+        notes.add("'allow' blocks all clients until you edit it, because " + reason);
     }
 
     /**
@@ -136,7 +136,7 @@ public final class ServiceDraft implements Finding, CheckDraft {
     @Override
     public void close(String what) {
         closed = true;
-        notes.add("closed by allow until you have said this in its place: " + what);
+        notes.add("'allow' blocks all clients until you edit it, because this could not be imported: " + what);
     }
 
     public boolean isClosed() {

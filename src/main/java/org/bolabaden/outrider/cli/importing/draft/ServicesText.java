@@ -183,7 +183,7 @@ public final class ServicesText {
             first.backends.addAll(draft.backends);
             origins.computeIfAbsent(name, none -> new TreeSet<>()).add(draft.from());
         } else {
-            leave(draft, name + " takes the same requests, with other settings");
+            leave(draft, name + " matches the same requests, with other settings");
         }
     }
 
@@ -199,7 +199,7 @@ public final class ServicesText {
     private void closeAtItsPort(ServiceDraft lost) {
         drafts.values().stream()
                 .filter(draft -> draft.isTcp() && draft.keys.path("port").equals(lost.keys.path("port")))
-                .forEach(draft -> draft.close("whom " + lost.from() + " keeps out"));
+                .forEach(draft -> draft.close("the access control of " + lost.from()));
     }
 
     /**
@@ -215,7 +215,7 @@ public final class ServicesText {
                                 && draft.reach.hosts().stream()
                                         .map(HostPattern::new)
                                         .anyMatch(host::overlaps))
-                        .forEach(draft -> draft.close("whom " + out.from() + " keeps out")));
+                        .forEach(draft -> draft.close("the access control of " + out.from())));
     }
 
     private String freeName(ServiceDraft draft) {

@@ -48,7 +48,7 @@ final class EntranceServices {
         long ofAPath = SAMPLES_OF_A_PATH * (entrance.tests(Acl.Path.class).count() + WORK_OF_A_SAMPLE);
         long ofAHost = entrance.tests(Acl.class).count() + (pathTests.size() + 1) * ofAPath;
         if ((hostTests.size() + 1) * ofAHost > MAX_WORK) {
-            return List.of(made.leftOut("it tests " + hostTests.size() + " hosts and " + pathTests.size()
+            return List.of(made.leftOut("its ACLs test " + hostTests.size() + " hosts and " + pathTests.size()
                     + " paths, which is too many at once: import it in parts"));
         }
         Map<String, List<String>> samplePaths = SamplePaths.of(pathTests);

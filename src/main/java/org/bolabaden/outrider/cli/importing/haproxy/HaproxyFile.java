@@ -128,13 +128,13 @@ public final class HaproxyFile {
         if (!section.all("server").isEmpty() || !section.isFrontend()) {
             return pools.contains(section.name())
                     ? Optional.empty()
-                    : Optional.of("no imported service leads to this backend");
+                    : Optional.of("no imported service uses this backend");
         }
         if (proxy.binds().isEmpty()) {
             return Optional.of("it binds no port");
         }
         if (proxy.rules().stream().allMatch(rule -> rule.action() == Action.UNKNOWN)) {
-            return Optional.of("it leads to no backend");
+            return Optional.of("it has no use_backend or default_backend that can be imported");
         }
         return Optional.empty();
     }

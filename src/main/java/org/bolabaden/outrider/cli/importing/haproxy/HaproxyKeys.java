@@ -68,14 +68,14 @@ final class HaproxyKeys {
             case "leastconn" -> draft.keys.put("balance", "leastconn");
             // "balance first" keeps the later servers idle as spares, which services.yaml cannot express.
             case "first" -> draft.close(line.toString());
-            default -> draft.lacks(line + ": the servers take turns");
+            default -> draft.lacks(line + ": round robin is used instead");
         }
     }
 
     private void cookie(Line line) {
         draft.keys.put("sticky", true);
         if (!line.words().contains("insert")) {
-            draft.lacks(line + ": sticky sets a cookie of its own");
+            draft.lacks(line + ": 'sticky' inserts its own cookie instead");
         }
     }
 }

@@ -36,8 +36,10 @@ record HaproxyListener(
         }
         listeners.values().stream()
                 .filter(listener -> !listener.everywhere)
-                .forEach(listener -> listener.draft.closeBecause(listener.line + " is for " + listener.line.word(1)
-                        + " alone: set that address under haproxy in watcher.yaml, or use allow"));
+                .forEach(
+                        listener -> listener.draft.closeBecause(
+                                listener.line + " binds only " + listener.line.word(1)
+                                        + ": set that address under 'haproxy:' in watcher.yaml, or list the permitted clients in 'allow'"));
         return List.copyOf(listeners.values());
     }
 
@@ -62,7 +64,7 @@ record HaproxyListener(
         if (!http && tls && options.has("crt")) {
             draft.keys.put("certificate", options.get("crt"));
         } else if (!http && tls) {
-            draft.closeBecause(line + " ends TLS: set certificate");
+            draft.closeBecause(line + " terminates TLS: set 'certificate' to its PEM file");
         }
         return new HaproxyListener(
                 frontend, line, port, tls, EVERYWHERE.matcher(address).matches(), draft);

@@ -91,7 +91,7 @@ record HaproxyServers(ServiceDraft draft, boolean http) {
         Optional<String> place = place(server.line.word(2))
                 .map(address -> (!http && server.options.has("ssl") ? "https://" : "") + address);
         if (place.isEmpty()) {
-            draft.close(server.line + ", whose address is no host with a port");
+            draft.close(server.line + ", whose address is not host:port");
         } else if (weighted) {
             draft.backend(
                     place.get(), TextNode.valueOf(server.options.get("weight")).asInt(1));
@@ -119,7 +119,7 @@ record HaproxyServers(ServiceDraft draft, boolean http) {
             draft.keys.put("protocol", http2 ? (tls ? "h2" : "h2c") : "https");
         }
         if (!options.get("proto").matches(http ? "|h1|h2" : "")) {
-            draft.close("proto of its servers");
+            draft.close("the 'proto' option of its servers");
         }
         if (options.has("send-proxy") || options.has("send-proxy-v2")) {
             draft.keys.put("send_proxy", options.has("send-proxy-v2") ? "v2" : "v1");
@@ -144,7 +144,7 @@ record HaproxyServers(ServiceDraft draft, boolean http) {
         } else if (options.get("ca-file").startsWith("/")) {
             draft.mapping("tls").put("ca", options.get("ca-file"));
         } else if (options.has("ca-file") && !options.get("ca-file").equals("@system-ca")) {
-            draft.close("ca-file of its servers, expected its whole path as tls.ca");
+            draft.close("the 'ca-file' option of its servers; set tls.ca to the file's absolute path");
         }
         if (options.has("verifyhost")) {
             draft.mapping("tls").put("server_name", options.get("verifyhost"));

@@ -87,7 +87,7 @@ record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>>
                 && earlier.stream().anyMatch(other -> other instanceof ServiceDraft first && overlap(first, draft));
         return taken
                 ? new Finding.LeftOut(
-                        one.from(), where(listener) + ", and a service of another port takes the same requests")
+                        one.from(), where(listener) + ", and a service on another port matches the same requests")
                 : one;
     }
 
@@ -99,7 +99,7 @@ record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>>
     }
 
     private static String where(HaproxyListener listener) {
-        return "it was at "
+        return "it listened on "
                 + (listener.port() > 0 && listener.everywhere()
                         ? "port " + listener.port()
                         : listener.line().word(1));

@@ -38,9 +38,9 @@ record PlacedService(String host, String path, RequestHandling meant, RequestHan
             fate.draft().notes.addAll(other.draft().notes);
             return;
         }
-        String note = "it also gets " + requests + "; before, " + other.told();
+        String note = "this service now also gets " + requests + "; in haproxy.cfg, " + other.told();
         if (!fate.isServed()) {
-            fate.draft().notes.add("no backend gets " + requests + " any more; before, " + other.told());
+            fate.draft().notes.add("no backend gets " + requests + " any more; in haproxy.cfg, " + other.told());
         } else if (other.isStricterThan(fate)) {
             fate.draft().closeBecause(note);
         } else {
@@ -57,7 +57,8 @@ record PlacedService(String host, String path, RequestHandling meant, RequestHan
         draft.backends.addAll(wider.fate.draft().backends);
         draft.keys.setAll(wider.fate.draft().keys.deepCopy().retain("port", "certificate"));
         draft.list("allow", List.of(ServiceDraft.NO_CLIENT));
-        draft.notes.add("allow lets no client in, so that these requests do not fall to a wider service");
+        draft.notes.add(
+                "'allow' blocks all clients on purpose, so that these requests do not fall through to a broader service");
     }
 
     /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
@@ -74,10 +75,10 @@ record PlacedService(String host, String path, RequestHandling meant, RequestHan
             draft.keys.put("strip_path", true);
         } else if (stripped != null) {
             draft.closeBecause(stripped.asText()
-                    + " was taken off its paths, and strip_path takes off a whole path of the service");
+                    + " was stripped from request paths, but strip_path can only strip a whole entry of 'paths'");
         }
         if (draft.isClosed() && draft.keys.has("allow")) {
-            draft.notes.add("its own allow was " + draft.keys.path("allow"));
+            draft.notes.add("to restore the original IP allowlist, set 'allow' to " + draft.keys.path("allow"));
         }
         return draft;
     }

@@ -87,10 +87,10 @@ record RequestHandling(Optional<Line> line, String backend, boolean toHttps, Ser
             both.draft.notes.addAll(plain.draft.notes);
             both.draft.mapping("https").put("required", false);
         } else if (isServed() && !plain.toHttps && (plain.isServed() || !plain.draft.notes.isEmpty())) {
-            both.draft.notes.add("plain HTTP is now sent to HTTPS; before, " + plain.told());
+            both.draft.notes.add("plain HTTP is now redirected to HTTPS; in haproxy.cfg, " + plain.told());
         } else if (!isServed() && plain.isServed()) {
             both.draft.mapping("https").put("required", false);
-            both.draft.closeBecause("it was served by plain HTTP alone; with HTTPS " + told());
+            both.draft.closeBecause("it was served only over plain HTTP; over HTTPS " + told());
         } else if (!isServed() && !plain.toHttps) {
             both.draft.notes.addAll(plain.draft.notes);
         }
@@ -107,9 +107,9 @@ record RequestHandling(Optional<Line> line, String backend, boolean toHttps, Ser
     String told() {
         if (isServed()) {
             return line.orElseThrow() + " sent such requests to " + backend
-                    + (draft.isGuarded() ? ", which is protected or closed" : "");
+                    + (draft.isGuarded() ? ", which restricts access" : "");
         }
-        return draft.notes.isEmpty() ? "no rule took such requests" : String.join("; ", draft.notes);
+        return draft.notes.isEmpty() ? "no rule matched such requests" : String.join("; ", draft.notes);
     }
 
     /**

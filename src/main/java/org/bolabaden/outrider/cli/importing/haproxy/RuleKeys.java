@@ -44,7 +44,8 @@ record RuleKeys(HaproxyListener listener, ServiceDraft draft) {
         if (!rule.condition().equals(Truth.TRUE)) {
             allow(rule.condition().negated());
             draft.notes.add(rule.line()
-                    + " is for some addresses: allow refuses all other clients, where HAProxy tried its next rule");
+                    + " matches only some source addresses: 'allow' now refuses all other clients, whereas HAProxy"
+                    + " tried its next rule for them");
         }
     }
 
@@ -89,7 +90,8 @@ record RuleKeys(HaproxyListener listener, ServiceDraft draft) {
         }
         draft.header(key, name, replacesChain ? "" : value.replace("%%", "%"));
         if (line.word(1).equals("add-header")) {
-            draft.notes.add(line + " added to " + name + ", and " + key + " replaces it");
+            draft.notes.add(
+                    line + " appended a value to the header " + name + ", but " + key + " overwrites that header");
         }
         // If a rule for a request header cannot be converted, the imported service refuses all clients, because a
         // visitor could forge that header.

@@ -57,7 +57,7 @@ final class BalancerKeys {
             }
         }
         if (servers.isEmpty()) {
-            return Optional.of(lost.stream().findFirst().orElse("it leads to no server"));
+            return Optional.of(lost.stream().findFirst().orElse("its Traefik service has no server"));
         }
         lost.forEach(draft::lacks);
         return Optional.empty();
@@ -69,9 +69,10 @@ final class BalancerKeys {
         }
         TraefikService service = setUp.config.of(protocol).services().get(name);
         if (name.endsWith("@internal")) {
-            lost.add("Traefik answers its requests itself, by " + name);
+            lost.add("it routes to Traefik's internal service " + name);
         } else if (service == null) {
-            lost.add("it leads to no server in these files" + (name.isEmpty() ? "" : ": " + name + " is missing"));
+            lost.add("its Traefik service is not defined in the imported files"
+                    + (name.isEmpty() ? "" : ": " + name + " is missing"));
         } else {
             UnreadKeys keys = UnreadKeys.ofElement(service.definition());
             // Mark the Traefik service's key "middlewares" as handled, since ChainResolver reads it.
@@ -92,7 +93,8 @@ final class BalancerKeys {
             draft.lacks(
                     kind.equals("mirroring")
                             ? "the mirrors of " + service.name()
-                            : kind + "; its servers are one pool, and those on a node serve it first");
+                            : kind
+                                    + "; its servers are merged into one pool, in which each node prefers its local servers");
             Stream.concat(
                             own.at("services").items().stream()
                                     .filter(part -> part.at("weight").node().asInt(1) > 0)
@@ -159,7 +161,8 @@ final class BalancerKeys {
         String scheme = server.scheme();
         String authority = server.url.replaceFirst("^\\w+://([^/]*@)?([^/]*).*", "$2");
         if (mixed && !server.ownHost && !scheme.equals("http")) {
-            draft.notes.add(authority + " is asked by its own name, since the servers differ in their scheme");
+            draft.notes.add(authority
+                    + " gets its own name as the Host header, because the service's servers use different URL schemes");
         }
         if (server.ownHost || (mixed && !scheme.equals("http"))) {
             return scheme + "://" + authority;

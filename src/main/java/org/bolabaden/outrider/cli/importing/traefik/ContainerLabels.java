@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
  */
 final class ContainerLabels {
     static final String DISCOVERY =
-            "; 'discovery: {}' in watcher.yaml lets all nodes serve it by its labels as they are";
+            "; with 'discovery: {}' in watcher.yaml, all nodes serve it from its labels without an import";
 
     private static final String OF_PROVIDER =
             "enable docker.network docker.lbswarm docker.allownonrunning swarm.network swarm.lbswarm";
@@ -66,7 +66,9 @@ final class ContainerLabels {
         keys.harmless(OF_PROVIDER);
         List<Finding> others = new ArrayList<>();
         keys.dropped("udp tls.stores")
-                .forEach(section -> others.add(new LeftOut(ports.from(), "keep its labels for " + section)));
+                .forEach(section -> others.add(new LeftOut(
+                        ports.from(),
+                        "services.yaml has no equivalent, so keep the container's Traefik labels for " + section)));
         List<String> closedBy = new ArrayList<>();
         TraefikSource.unknownKeys(keys, config)
                 .forEach(key -> closedBy.add("the unknown label " + key + " of " + container.name()));

@@ -53,7 +53,8 @@ record LoginKeys(TraefikSetUp setUp, ServiceDraft draft) {
                         .beyond("X-Forwarded-Proto")
                         .isEmpty();
         if (changed) {
-            draft.close("that " + name + " sees the request after other middlewares have changed it");
+            draft.close("the middleware order, in which " + name
+                    + " authenticates the request after other middlewares have changed it");
         }
         String address = keys.take("address").text();
         if (address.matches("(?s)\\w+://[^/]*@.*")) {

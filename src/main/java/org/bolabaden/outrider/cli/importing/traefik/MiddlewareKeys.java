@@ -64,13 +64,14 @@ final class MiddlewareKeys {
         boolean inFile = !draft.isTcp() && one.name().matches("[A-Za-z0-9._-]+@file");
         if (inFile) {
             draft.list("middlewares", List.of(one.name()));
-            draft.notes.add("keep " + name + " where it is defined: it holds on Traefik alone");
+            draft.notes.add(
+                    "keep the middleware " + name + " defined in Traefik: only Traefik applies it, HAProxy does not");
         }
         if (!HARMLESS.contains(one.type())) {
             draft.close("the middleware " + name + " ("
-                    + (one.definition().exists() ? one.type() : "not defined in what was read") + ")");
+                    + (one.definition().exists() ? one.type() : "not defined in the imported configuration") + ")");
         } else if (!inFile) {
-            draft.lacks(name + "; define it in a file of Traefik's, and name it under middlewares");
+            draft.lacks(name + "; define this middleware in Traefik's file provider, and list it under 'middlewares'");
         }
     }
 
@@ -126,8 +127,8 @@ final class MiddlewareKeys {
             long times = Math.ceilDiv(burst, average);
             draft.keys.put("rate_limit", average * times + "/" + seconds * times + "s");
             if (average * times != burst) {
-                draft.notes.add("rate_limit keeps the average, and takes " + average * times + " requests at once for "
-                        + burst);
+                draft.notes.add("rate_limit keeps the average rate, but allows a burst of " + average * times
+                        + " requests instead of " + burst);
             }
         }
         return average == 0 || (average > 0 && seconds > 0);

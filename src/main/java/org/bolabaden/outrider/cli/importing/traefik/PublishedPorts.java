@@ -40,14 +40,14 @@ record PublishedPorts(Container container, String node) {
             return Integer.parseInt(label);
         }
         if (!label.isEmpty()) {
-            throw new UnreachableException("its label for the port is no number");
+            throw new UnreachableException("the container's loadbalancer.server.port label is not a number");
         }
         return container.ports().stream()
                 .filter(port -> !port.udp())
                 .map(Port::inside)
                 .min(Integer::compareTo)
-                .orElseThrow(
-                        () -> new UnreachableException("nothing says at which port it listens, nor is one published"));
+                .orElseThrow(() -> new UnreachableException(
+                        "the container's port is unknown; publish it under 'ports:', and import again"));
     }
 
     /** Returns the node and the published port for a port inside the container. */
@@ -59,21 +59,23 @@ record PublishedPorts(Container container, String node) {
                 .filter(port -> port.inside() == inside && port.published() > 0 && !port.udp())
                 .toList();
         if (ports.isEmpty()) {
-            throw new UnreachableException(
-                    "its port " + inside + " is not published, so that other nodes cannot reach it");
+            throw new UnreachableException("container port " + inside
+                    + " is not published, so other nodes cannot reach it; publish it on the node's private address");
         }
         return ports.stream()
                 .filter(port -> !port.isForThisHostAlone())
                 .findFirst()
                 .map(port -> node + ":" + port.published())
-                .orElseThrow(() -> new UnreachableException("its port " + inside
-                        + " is published for this host alone, expected the node's private address"));
+                .orElseThrow(
+                        () -> new UnreachableException(
+                                "container port " + inside
+                                        + " is published only on loopback, so other nodes cannot reach it; publish it on the node's private address"));
     }
 
     /** A tcp service for each published port that no router leads to, or the reason why there is none. */
     List<Finding> services(Set<Integer> routed, List<String> closedBy) {
         if (EDGES.contains(container.program()) || container.traefik().isPresent()) {
-            return List.of(new LeftOut(from(), "visitors come in through it"));
+            return List.of(new LeftOut(from(), "this container is a reverse proxy, not a backend"));
         }
         return container.ports().stream()
                 .filter(port -> port.published() > 0 && !routed.contains(port.inside()))
@@ -84,14 +86,17 @@ record PublishedPorts(Container container, String node) {
     private Finding service(Port port, List<String> closedBy) {
         String which = "its port " + port.published();
         if (port.udp()) {
-            return new LeftOut(from(), which + " is for UDP, which HAProxy does not pass on");
+            return new LeftOut(from(), which + " is UDP, which HAProxy does not proxy");
         }
         if (port.isForThisHostAlone()) {
             return new LeftOut(
-                    from(), which + " is published for this host alone, expected the node's private address");
+                    from(),
+                    which
+                            + " is published only on loopback, so other nodes cannot reach it; publish it on the node's private address");
         }
         if (!port.address().isEmpty()) {
-            closedBy.add(which + " is published at " + port.address() + " alone");
+            closedBy.add(
+                    which + " is published only on " + port.address() + ", a restriction that the service would lose");
         }
         long others = container.ports().stream()
                 .filter(other -> other.published() > 0 && !other.udp())

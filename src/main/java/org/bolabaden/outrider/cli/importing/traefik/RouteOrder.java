@@ -87,9 +87,9 @@ final class RouteOrder {
                         "lost",
                         () -> route.draft()
                                 .notes
-                                .add("it also took requests such as " + place + ", which "
+                                .add("its Traefik router also matched requests such as " + place + ", which "
                                         + ours.map(other -> "now go to " + other.name())
-                                                .orElse("no service takes now")));
+                                                .orElse("now match no service")));
             }
         }
     }
@@ -111,7 +111,8 @@ final class RouteOrder {
                     once(
                             ours,
                             other,
-                            () -> ours.draft().close("the visitors that " + other.name() + " keeps out of " + place));
+                            () -> ours.draft()
+                                    .close("the access control that " + other.name() + " applies to " + place));
                 }
             } else if (!other.sharesServers(ours) || !other.draft().keys.equals(ours.draft().keys)) {
                 once(
@@ -130,7 +131,7 @@ final class RouteOrder {
                     ours,
                     "wider",
                     () -> ours.draft()
-                            .close("its rule, which does not take all requests such as " + place(host, path)));
+                            .close("its rule, which does not match all requests such as " + place(host, path)));
         }
     }
 
@@ -145,7 +146,9 @@ final class RouteOrder {
         if (fits) {
             once(ours, path, () -> {
                 ours.draft().mapping("redirects").put(path, path + "/");
-                ours.draft().notes.add("its rule did not take " + path + ", which is now sent to " + path + "/");
+                ours.draft()
+                        .notes
+                        .add("its Traefik rule did not match " + path + ", which is now redirected to " + path + "/");
             });
         }
         return fits;

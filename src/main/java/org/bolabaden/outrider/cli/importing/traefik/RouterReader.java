@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 /** Makes a service of one router, with all that a request passes from the entry point to the server. Pure. */
 final class RouterReader {
     static final String NO_RULE =
-            "its labels have no rule, so that Traefik's defaultRule names it" + ContainerLabels.DISCOVERY;
+            "its labels have no rule, so its host name comes from Traefik's defaultRule" + ContainerLabels.DISCOVERY;
 
     // Other classes handle these keys: Route the rule and priority, TraefikEntrance the entry points, and ChainResolver
     // the rest.
@@ -72,7 +72,7 @@ final class RouterReader {
     private Optional<String> redirect() {
         return !entrances.getFirst().tls()
                         && passages().getFirst().middlewares().stream().anyMatch(MiddlewareKeys::sendsToHttps)
-                ? Optional.of("it sends plain HTTP to HTTPS, which is done for each service")
+                ? Optional.of("it only redirects HTTP to HTTPS, which Outrider does for every service")
                 : Optional.empty();
     }
 
@@ -103,7 +103,7 @@ final class RouterReader {
         keys.rest().forEach(key -> draft.close("the key " + key + " of its router"));
         Optional<String> leftOut = new BalancerKeys(setUp, draft).say(router);
         if (leftOut.isPresent() && draft.backends.isEmpty() && !BalancerKeys.hasServers(passages)) {
-            draft.close("what answers in place of a server");
+            draft.close("the middleware or internal service that responds instead of a backend server");
         }
         if (middlewares.stream().anyMatch(MiddlewareKeys::sendsToHttps)
                 && entrances.stream().noneMatch(TraefikEntrance::tls)) {
@@ -127,16 +127,16 @@ final class RouterReader {
     }
 
     private void entrance(TraefikEntrance first) {
-        first.limit().ifPresent(limit -> draft.close("it listens at " + limits() + " alone"));
+        first.limit().ifPresent(limit -> draft.close("the router listens at " + limits() + " only"));
         if (tcp) {
-            draft.notes.add("set port to that of the entry point " + String.join(", ", router.entryPoints())
-                    + ", which Traefik has to give up");
+            draft.notes.add("set 'port' to the port of Traefik's entry point " + String.join(", ", router.entryPoints())
+                    + ", and remove that entry point from Traefik so that HAProxy can bind the port");
             return;
         }
         if (first.limit().isEmpty() && !first.tls() && setUp.hasHttps()) {
             // Serving this plain HTTP router by HTTPS could expose it: port 80 may have been for the home network,
             // while port 443 is public or needs a login.
-            draft.close("Traefik served it by plain HTTP alone, and Outrider would serve it by HTTPS");
+            draft.close("Traefik served it only over plain HTTP, and Outrider would serve it over HTTPS");
         }
         if (first.limit().isEmpty()) {
             entrances.stream()
@@ -148,7 +148,8 @@ final class RouterReader {
                 !router.entryPoints().isEmpty() || !setUp.settings.entryPoints().isEmpty();
         if (certain
                 && entrances.stream().anyMatch(one -> !one.tls() && one.limit().isEmpty())) {
-            draft.notes.add("it took plain HTTP, which is now sent to HTTPS unless you add https: {required: false}");
+            draft.notes.add("Traefik also served it over plain HTTP, which is now redirected to HTTPS unless you add"
+                    + " https: {required: false}");
         }
     }
 
@@ -170,7 +171,7 @@ final class RouterReader {
         }
         if (tcp) {
             draft.keys.put("certificate", "secrets/" + draft.name + ".pem");
-            draft.notes.add("put its certificate and key into that file");
+            draft.notes.add("put the service's TLS certificate and key into the file that 'certificate' names");
         } else if (!resolver.isEmpty()) {
             draft.mapping("https").put("resolver", resolver);
         }
@@ -183,8 +184,8 @@ final class RouterReader {
             draft.close("its TLS options " + options);
         } else {
             draft.mapping("https").put("options", router.qualify(options));
-            draft.notes.add(
-                    "keep the TLS options " + options + " in a file of Traefik's; HAProxy answers 503 for them");
+            draft.notes.add("keep the TLS options " + options
+                    + " in Traefik's file provider; HAProxy cannot apply them, and answers 503 for this service");
         }
     }
 }

@@ -31,17 +31,21 @@ record RouterRule(RuleHosts reach, Rule taken, Optional<String> fault) {
         }
         Rule taken = router.rule().map(RouterRule::withAnyValue).orElseGet(() -> guessed(text));
         if (VARIABLE.matcher(text).find()) {
-            return failed(taken, "of its rule: it has a variable, expected the value in its place");
+            return failed(
+                    taken,
+                    "its rule cannot be imported: it contains an unresolved variable; replace that with its value");
         }
         try {
             RuleHosts reach = RuleHosts.of(text);
             return router.rule().isPresent()
                     ? new RouterRule(reach, taken, Optional.empty())
-                    : failed(taken, "of its rule: " + router.ruleFault().orElse("it cannot be read"));
+                    : failed(
+                            taken,
+                            "its rule cannot be imported: " + router.ruleFault().orElse("it cannot be read"));
         } catch (IllegalArgumentException other) {
             return failed(
                     taken,
-                    "of its rule: " + other.getMessage()
+                    "its rule cannot be imported: " + other.getMessage()
                             + (router.provider().equals("docker") ? ContainerLabels.DISCOVERY : ""));
         }
     }

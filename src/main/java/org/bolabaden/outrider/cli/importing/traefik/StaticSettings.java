@@ -64,8 +64,9 @@ record StaticSettings(
             if (traefik.traefik().orElseThrow().isWhole()) {
                 trees.add(tree(traefik.traefik().orElseThrow().flags()));
             } else if (files.isEmpty() && !asked) {
-                closedBy.add("the entry points of " + traefik.name()
-                        + ", which may ask for a login: import its traefik.yml too, or name its API by --traefik");
+                closedBy.add(
+                        "the entry points of " + traefik.name()
+                                + ", which may require authentication: import its traefik.yml too, or give its API's URL with --traefik");
             }
         }
         if (trees.stream().distinct().count() > 1) {
@@ -111,8 +112,7 @@ record StaticSettings(
         return List.of("docker", "swarm").stream()
                 .filter(provider ->
                         !tree.at("providers", provider, "constraints").text().isEmpty())
-                .map(provider ->
-                        "providers." + provider + ".constraints, by which Traefik may pass over this container")
+                .map(provider -> "providers." + provider + ".constraints, which may make Traefik ignore this container")
                 .findFirst();
     }
 
@@ -121,11 +121,14 @@ record StaticSettings(
         if (entryPoints.isEmpty()) {
             return List.of(new LeftOut(
                     "Traefik's entry points",
-                    "they were not read, and may add a login: import traefik.yml or Traefik's Compose file too"));
+                    "they are not in the imported files, so any authentication on them is missing here: import"
+                            + " traefik.yml or Traefik's Compose file too"));
         }
         return tree.at("providers", "file").exists() && !dynamicFiles
-                ? List.of(new LeftOut(
-                        "Traefik's dynamic files", "they were not read, and may protect a path: import them too"))
+                ? List.of(
+                        new LeftOut(
+                                "Traefik's dynamic files",
+                                "they are not among the imported files, so any access control in them is missing here: import them too"))
                 : List.of();
     }
 

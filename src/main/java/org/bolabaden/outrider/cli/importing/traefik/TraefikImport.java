@@ -88,7 +88,7 @@ public final class TraefikImport {
                             .or(() -> places(route)
                                     .flatMap(place -> Optional.ofNullable(owners.get(place)).stream())
                                     .findFirst()
-                                    .map(first -> first.name() + " takes the same requests"
+                                    .map(first -> first.name() + " matches the same requests"
                                             + (first.sharesServers(route)
                                                             && first.draft()
                                                                     .keys

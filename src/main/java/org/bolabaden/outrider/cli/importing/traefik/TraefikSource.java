@@ -38,7 +38,9 @@ public record TraefikSource(
     public static TraefikSource ofFile(String file, KeyTree tree) {
         UnreadKeys keys = new UnreadKeys(tree);
         List<Finding> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
-                .<Finding>map(section -> new LeftOut(section + " (" + file + ")", "keep it in a file of Traefik's"))
+                .<Finding>map(section -> new LeftOut(
+                        section + " (" + file + ")",
+                        "services.yaml has no equivalent, so keep this section in Traefik's file provider"))
                 .toList();
         TraefikConfig config = FileAdapter.of(tree, FileAdapter.PROVIDER);
         List<String> unknown = unknownKeys(keys, config).stream()

@@ -54,7 +54,7 @@ final class EditionFetcher {
                     return;
                 }
             } catch (IOException refused) {
-                String why = "services.yaml " + offer.getValue().version() + " of " + offer.getKey() + " is not taken: "
+                String why = "services.yaml " + offer.getValue().version() + " of " + offer.getKey() + " is rejected: "
                         + refused.getMessage();
                 if (listed && first.isEmpty()) {
                     first = Optional.of(new IOException(why, refused));
@@ -100,7 +100,7 @@ final class EditionFetcher {
             case EditionChoice.Refuse(String why) -> {
                 passedOver = Math.max(passedOver, edition.generation());
                 throw new IOException(
-                        why + "; correct the file there, or if it is meant, make that change on this node");
+                        why + "; correct the file there, or if it is intended, make that change on this node");
             }
         }
         return true;

@@ -75,7 +75,7 @@ record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path 
         Path file = base().resolve(name);
         if (!own.contains(file) && (Files.exists(file, LinkOption.NOFOLLOW_LINKS) || isBesideOutput(file))) {
             return Optional.of(
-                    "would take the place of a file that services.yaml does not include; rename it, or remove the one on this node");
+                    "would overwrite a file that services.yaml does not include; rename it, or remove the one on this node");
         }
         Path directory = file.resolveSibling("").normalize();
         while (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {

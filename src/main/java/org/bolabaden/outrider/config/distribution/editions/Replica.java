@@ -183,7 +183,7 @@ public final class Replica {
         Optional<EditionFiles> own = read(held);
         if (own.isEmpty()) {
             edition = Optional.empty();
-            throw new NoSuchFileException(held.toString(), null, "is gone or damaged, and is made anew");
+            throw new NoSuchFileException(held.toString(), null, "is missing or corrupt, and is recreated");
         }
         return own.get();
     }

@@ -119,8 +119,7 @@ final class ConfigurationEvents {
     private Optional<Event> held(RegistryDecision.Hold hold, Path source) {
         String text = source + ": version " + hold.version() + " needs confirmation, because "
                 + hold.change().why()
-                + "; if that is meant, set 'allow_shrink: true' in services.yaml, or run 'outrider render"
-                + " --allow-shrink'";
+                + "; if that is intended, set 'allow_shrink: true' in services.yaml, or run 'outrider render --allow-shrink'";
         return fault(
                 text,
                 Event.warn("registry_held")

@@ -8,7 +8,7 @@ package org.bolabaden.outrider.config.registry.running;
  */
 public record HeldChange(String what, String why) {
     static HeldChange of(MassRemovalGuard.Loss loss) {
-        return new HeldChange("removes most services", "it lacks " + loss + " of what runs");
+        return new HeldChange("removes most services", "it lacks " + loss + " of the running configuration");
     }
 
     public String title() {

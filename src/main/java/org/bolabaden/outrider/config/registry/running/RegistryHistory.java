@@ -34,8 +34,8 @@ public final class RegistryHistory {
 
     private static final String NOT_WRITTEN = "state_not_written";
     private static final String UNREADABLE = "state_unreadable";
-    private static final String LOST_PIN = "a rollback that is in force stays so, a start goes on without it; delete"
-            + " pinned.json to end it, or roll back again";
+    private static final String LOST_PIN =
+            "an active rollback lasts only until Outrider restarts; delete pinned.json to end it, or roll back again";
 
     private final ConfigurationDirectory files;
     private final SavedRegistryStore store;
@@ -84,7 +84,10 @@ public final class RegistryHistory {
             }
         } catch (IOException refused) {
             unsaved = Optional.of(new Unkept(loaded, since));
-            warn(NOT_WRITTEN, refused, "a start with broken files does not have this services.yaml to fall back on");
+            warn(
+                    NOT_WRITTEN,
+                    refused,
+                    "if the files are invalid at the next start, Outrider cannot fall back to this services.yaml");
         }
     }
 
@@ -132,7 +135,8 @@ public final class RegistryHistory {
                 .filter(stored -> stored.number() == pin.generation())
                 .findFirst();
         if (found.isEmpty()) {
-            IOException gone = new IOException("the pinned generation " + pin.generation() + " is not there");
+            IOException gone =
+                    new IOException("the rollback's version " + pin.generation() + " is missing from state_dir");
             warn(UNREADABLE, gone, LOST_PIN);
         }
         return found;
@@ -183,7 +187,10 @@ public final class RegistryHistory {
         try {
             Files.deleteIfExists(pinFile());
         } catch (IOException refused) {
-            warn(NOT_WRITTEN, refused, "the rollback comes back when services.yaml is as it was then");
+            warn(
+                    NOT_WRITTEN,
+                    refused,
+                    "the rollback would apply again if services.yaml returned to its earlier content");
         }
     }
 

@@ -58,7 +58,7 @@ record SavedRegistryStore(Path directory) {
     /** Saves a registry as the next generation, which is flushed to disk before this method returns. */
     void add(LoadedRegistry loaded, Instant since, String configuration) throws IOException {
         if (loaded.contents().containsKey(Origin.DESCRIPTION)) {
-            throw new IOException("an included file has our own name " + Origin.DESCRIPTION + ", rename it");
+            throw new IOException("an included file has the reserved name " + Origin.DESCRIPTION + ", rename it");
         }
         DurableDirectory.makePrivate(directory);
         clear();

@@ -87,7 +87,7 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
             Matcher joined = JOINED.matcher(text);
             if (joined.matches()) {
                 String key = joined.group(1) == null ? joined.group(2) : joined.group(1);
-                return Optional.of("line " + (at + 1) + " has no space behind "
+                return Optional.of("line " + (at + 1) + " has no space after "
                         + (keys.test(key) ? "'" + key + ":'" : "a colon") + ", expected one");
             }
             seen += text.isBlank() ? 0 : 1;
@@ -112,8 +112,9 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
 
     private Optional<String> variable() {
         return Yaml.Scalar.variable(line())
-                .map(name -> name + " is not filled in, expected the value itself; fill the file in first,"
-                        + " with envsubst for example");
+                .map(
+                        name -> name
+                                + " is not expanded, expected the value itself; substitute variables first, with envsubst for example");
     }
 
     private Optional<String> open() {

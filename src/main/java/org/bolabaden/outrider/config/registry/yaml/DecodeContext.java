@@ -80,7 +80,7 @@ public record DecodeContext(String path, ErrorCollector mistakes, FileContext fi
         String name = scalar.variable().orElse("a variable");
         error(
                 scalar.place(),
-                name + " is not filled in, expected " + expected
-                        + "; write the value itself, or fill the file in first, with envsubst for example");
+                name + " is not expanded, expected " + expected
+                        + "; write the value itself, or substitute variables first, with envsubst for example");
     }
 }

@@ -43,7 +43,7 @@ public final class ErrorHints {
     static String joined(String text, Predicate<String> keys) {
         Matcher key = BARE_KEY.matcher(text);
         return key.matches() && keys.test(key.group(1))
-                ? "a colon is missing behind '" + key.group(1) + "'"
+                ? "a colon is missing after '" + key.group(1) + "'"
                 : copied(text);
     }
 
@@ -84,7 +84,7 @@ public final class ErrorHints {
     /** Returns a hint for a refused file path. */
     public static String path(String text) {
         if (text.startsWith("~")) {
-            return "no ~ is filled in: write the whole path, from / on";
+            return "~ is not expanded: write the absolute path";
         }
         return isOfWindows(text)
                 ? "this is a path of Windows: write the one on this machine, with /, as in /etc/outrider/file"

@@ -100,8 +100,7 @@ public record MappingSchema<T>(
         }
         int colon = key.text().indexOf(':');
         if (colon > 0 && names.contains(key.text().substring(0, colon))) {
-            where.error(
-                    key.place(), "there is no space behind '" + key.text().substring(0, colon) + ":', expected one");
+            where.error(key.place(), "there is no space after '" + key.text().substring(0, colon) + ":', expected one");
             return;
         }
         String remedy = NearestName.of(key.text(), names)

@@ -31,7 +31,9 @@ public record HopAdvice(HopChoices fleet) {
                                 .limit(1)
                                 .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
                         fleet.entryPoints().flatMap(this::ownHop),
-                        excused().map(route -> route + "; set up the PROXY hop"))
+                        excused()
+                                .map(route -> route
+                                        + "; set up the PROXY hop (forwarding between nodes with the PROXY protocol)"))
                 .flatMap(Function.identity())
                 .distinct();
     }
@@ -169,7 +171,8 @@ public record HopAdvice(HopChoices fleet) {
             return Stream.of(new HopObstacles(fleet).masquerading(entryPoint));
         }
         if (hop.kind() != NodeHop.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
-            return Stream.of("requests for " + entryPoint.node() + " go without the client's address: " + hop.reason());
+            return Stream.of("requests for " + entryPoint.node() + " are forwarded without the client's address: "
+                    + hop.reason());
         }
         return Stream.empty();
     }

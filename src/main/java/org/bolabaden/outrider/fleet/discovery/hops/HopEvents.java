@@ -36,7 +36,7 @@ public final class HopEvents {
                 .map(one -> one.getValue()
                         .map(via -> Event.warn("detour_begun")
                                 .reason("there is no direct link to " + one.getKey()
-                                        + ", so its names are served by way of " + via))
+                                        + ", so requests for its sites are relayed through " + via))
                         .orElseGet(() -> Event.info("detour_ended")
                                 .reason("requests for " + one.getKey() + " go straight to that node again")));
     }
@@ -50,6 +50,7 @@ public final class HopEvents {
         String requests = hop.scheme().word() + " requests for " + hop.node();
         return hop.kind() == NodeHop.Kind.PROXY
                 ? Event.info("hop_proven").reason(requests + " go through HAProxy, with the client's address")
-                : Event.warn("hop_lost").reason(requests + " go without the client's address: " + hop.reason());
+                : Event.warn("hop_lost")
+                        .reason(requests + " are forwarded without the client's address: " + hop.reason());
     }
 }

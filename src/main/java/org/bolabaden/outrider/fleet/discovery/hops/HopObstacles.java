@@ -34,7 +34,7 @@ public record HopObstacles(HopChoices choices) {
 
     /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
     public String ofPattern(NodeEntryPoint entryPoint) {
-        return "a pattern of hosts needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
+        return "a host pattern needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
     }
 
     private Optional<String> unmet(NodeEntryPoint entryPoint, HopNeeds needs) {
@@ -58,7 +58,8 @@ public record HopObstacles(HopChoices choices) {
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
     private Optional<String> untrusted(NodeEntryPoint entryPoint, EdgeFacts.OfEntryPoint here) {
         if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
-            return Optional.of("it is not proven that " + entryPoint.node() + " sees this node under its own address");
+            return Optional.of(
+                    "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
         }
         NodeEntryPoint first = choices.entered(entryPoint);
         if (!first.equals(entryPoint)
@@ -66,8 +67,8 @@ public record HopObstacles(HopChoices choices) {
                         .areAllIn(choices.settingsOf(first)
                                 .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
-            return Optional.of(
-                    "its requests go by way of " + first.node() + ", which does not trust that header from the nodes");
+            return Optional.of("its requests are relayed through " + first.node()
+                    + ", which does not trust that header from the nodes");
         }
         List<String> believed = Stream.concat(
                         choices.offersOf(entryPoint).factsAt(entryPoint.scheme()).stream()
@@ -85,7 +86,7 @@ public record HopObstacles(HopChoices choices) {
 
     private String atOtherEntryPoint(NodeEntryPoint entryPoint) {
         return choices.proof(entryPoint).isEmpty()
-                ? "the hop to " + entryPoint.node() + " is not proven yet"
+                ? "forwarding to " + entryPoint.node() + " has not passed a probe yet"
                 : choices.edge(entryPoint).orElseThrow() + " does not lead to the entry point " + entryPoint(entryPoint)
                         + " of "
                         + entryPoint.node()
@@ -104,14 +105,16 @@ public record HopObstacles(HopChoices choices) {
                     + " proxyProtocol.insecure and notAppendXForwardedFor";
         }
         if (choices.takesProxy(entryPoint)) {
-            return choices.known().faults().getOrDefault(entryPoint, "the hop through HAProxy is not proven yet");
+            return choices.known()
+                    .faults()
+                    .getOrDefault(entryPoint, "forwarding through HAProxy has not passed a probe yet");
         }
         return choices.wantsProxy(entryPoint)
                         && choices.proof(entryPoint)
                                 .filter(HopProbeResult::atEntryPoint)
                                 .isEmpty()
                 ? atOtherEntryPoint(entryPoint)
-                : entryPoint.node() + " does not take the PROXY protocol from this node; give its Traefik "
+                : entryPoint.node() + " does not accept the PROXY protocol from this node; give its Traefik "
                         + proxyLine(entryPoint(entryPoint));
     }
 

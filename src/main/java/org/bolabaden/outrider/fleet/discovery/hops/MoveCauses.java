@@ -29,7 +29,7 @@ public final class MoveCauses {
                 former.value(),
                 name + " is still served as " + former,
                 "services.yaml has " + name + " at the address of " + former
-                        + ", and that node is not heard or reached under its new name",
+                        + ", and that node is not reachable under its new name",
                 "Give that node the same services.yaml, write 'node: " + name
                         + "' into its watcher.yaml, and restart its Outrider.",
                 since);

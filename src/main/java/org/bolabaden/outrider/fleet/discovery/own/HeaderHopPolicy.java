@@ -112,7 +112,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                                 && ADDRESS_HEADER.matcher(matcher.argument()).matches()));
         if (byAddress) {
             return HopNeeds.of(
-                    Level.ADDRESS, "the rule of " + router.shortName() + " asks for the client's address", true);
+                    Level.ADDRESS, "the rule of " + router.shortName() + " matches on the client's address", true);
         }
         return router.rule().isEmpty()
                 ? HopNeeds.of(Level.ADDRESS, "the rule of " + router.shortName() + " cannot be read", false)
@@ -145,7 +145,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         return getsVisitorAddress(middleware)
                 ? HopNeeds.of(
                         Level.FORWARDED,
-                        "the login " + middleware.name() + " takes the client's address from X-Forwarded-For",
+                        "the auth middleware " + middleware.name() + " takes the client's address from X-Forwarded-For",
                         false)
                 : HopNeeds.of(Level.ADDRESS, doubt.get(), false);
     }

@@ -95,7 +95,9 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
      * are still shared.
      */
     Optional<String> ofHost(String host) {
-        return OfferLimits.isFullName(host) ? ofClaimed(host) : Optional.of(host + " is no full host name");
+        return OfferLimits.isFullName(host)
+                ? ofClaimed(host)
+                : Optional.of(host + " is not a fully qualified host name");
     }
 
     /** Returns why each node keeps a name or a pattern to itself, whether or not services.yaml has an entry for it. */
@@ -105,7 +107,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
         }
         Optional<String> byCopies = copies.whyAtHome(host);
         if (byCopies.isEmpty() && !names.takes(host)) {
-            return Optional.of("discovery.names in services.yaml leaves " + host + " to each node");
+            return Optional.of("discovery.names in services.yaml excludes " + host + " from sharing between nodes");
         }
         return byCopies;
     }

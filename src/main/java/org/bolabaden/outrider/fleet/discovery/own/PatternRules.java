@@ -35,7 +35,7 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
         boolean asAtOtherNodes = router.tlsOptions().equals(visitors.tlsOptions())
                 && router.rule().filter(HostPatterns::hasWildcard).isEmpty();
         if (router.hasOwnTlsOptions() && !asAtOtherNodes) {
-            return Optional.of("other nodes cannot give a pattern of hosts its TLS options");
+            return Optional.of("other nodes cannot apply TLS options to a host pattern");
         }
         return local.ofClaimed(pattern.text());
     }
@@ -45,7 +45,7 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
         return local.names().hasEntry(pattern)
                 ? Optional.empty()
                 : Optional.of(
-                        "a pattern of hosts is shared only if services.yaml names it: " + PatternFacts.entry(pattern));
+                        "a host pattern is shared only if services.yaml names it: " + PatternFacts.entry(pattern));
     }
 
     /** Returns the hosts of the routers that Traefik refuses, as far as a shared pattern would get their requests. */

@@ -134,8 +134,9 @@ public record RefusedRouters(
                 .or(() -> named(NO_MIDDLEWARE, errors).map(name -> ofMiddleware(router, name)))
                 .or(() -> named(NO_SERVICE, errors).map(name -> ofService(router, name)))
                 .or(() -> named(NO_FILE, errors)
-                        .map(file -> "Mount " + file + " into Traefik's container, which reads it. For a login you can"
-                                + " also write the users into the label, with the key 'users'."))
+                        .map(file -> "Mount " + file
+                                + " into Traefik's container, which reads it. For basic auth you can also write the users into"
+                                + " the label, with the key 'users'."))
                 .or(() -> named(NO_TRANSPORT, errors)
                         .map(RefusedRouters::withoutProvider)
                         .map(name -> "Labels cannot define a serversTransport. Define " + name

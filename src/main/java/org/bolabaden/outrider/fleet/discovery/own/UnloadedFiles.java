@@ -116,7 +116,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 VisitorStep.OWNER_ROUTER,
                 "invalid_file",
                 outage ? "a router that Traefik has not loaded" : "an error that stops Traefik's file provider",
-                file.path() + (line == 0 ? "" : ":" + line) + " on " + self + " is no valid " + file.format(),
+                file.path() + (line == 0 ? "" : ":" + line) + " on " + self + " is not valid " + file.format(),
                 "Correct that file, or remove it." + STOPS_ALL,
                 outage);
     }

@@ -168,7 +168,7 @@ record NameChoice(
                 .or(() -> entryPoint().flatMap(this::refusal))
                 .or(() -> turn().filter(turn -> inTurn(turn).isEmpty())
                         .map(turn -> turn.node()
-                                .map(node -> "its holder on " + node + " does not serve it now")
+                                .map(node -> "its active copy on " + node + " does not serve it now")
                                 .orElse(turn.whyNone())));
     }
 

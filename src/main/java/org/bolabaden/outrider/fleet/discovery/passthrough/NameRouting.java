@@ -277,7 +277,8 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         return isIn(portTests.silent(), owner)
                 ? owner.node() + " does not answer at " + address
                         + ", and TLS passthrough needs a direct link: a third node cannot relay it"
-                : "it is not proven that " + owner.node() + " takes the client's address from this node at " + address
+                : "no probe has confirmed that " + owner.node() + " accepts the client's address from this node at "
+                        + address
                         + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
                         + owner.claim().entryPoint() + ".proxyProtocol.trustedIPs="
                         + String.join(",", choice.fleet().addresses());

@@ -45,9 +45,9 @@ public record Outages(
     Optional<String> whyWaiting(Claimant rival) {
         return Optional.ofNullable(
                         waiting.get(new Copy(rival.node(), rival.claim().name())))
-                .map(owner ->
-                        "the container on " + rival.node() + " has no login or IP allowlist, and the protected one on "
-                                + owner + " keeps the name while it is stopped");
+                .map(owner -> "the container on " + rival.node()
+                        + " has no authentication or IP allowlist, and the protected one on " + owner
+                        + " keeps the name while it is stopped");
     }
 
     boolean isDrained(NodeName node, SniName name) {

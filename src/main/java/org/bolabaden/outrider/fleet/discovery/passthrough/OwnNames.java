@@ -111,7 +111,7 @@ public final class OwnNames {
 
     private void claim(PassthroughEntryPoint at, String host, NameClaim.Kind kind, List<Router> routers) {
         if (routers.isEmpty() || !SniConditions.isHost(host)) {
-            keep(routers, host + " is no full host name");
+            keep(routers, host + " is not a fully qualified host name");
             return;
         }
         SniName name = new SniName(host, at.port());

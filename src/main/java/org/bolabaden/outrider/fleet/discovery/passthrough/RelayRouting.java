@@ -92,7 +92,7 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortP
         return whyDirect(choice)
                 .or(() -> ownPort(choice)
                         .filter(port -> !portTests.trusting().contains(port))
-                        .map(port -> "it is not proven that the entry point at " + port.address()
+                        .map(port -> "no probe has confirmed that the entry point at " + port.address()
                                 + " has this node's own address in proxyProtocol.trustedIPs"));
     }
 }

@@ -56,6 +56,8 @@ public record AccessControlMismatch(SharedRoute route) {
                 .map(copy -> copy.getKey() + " has " + route.route().host()
                         + copy.getValue().protection().description())
                 .collect(Collectors.joining(
-                        "; ", "", "; Outrider cannot tell whether one of these is a login and the other is not"));
+                        "; ",
+                        "",
+                        "; Outrider cannot tell whether one of these requires authentication and the other does not"));
     }
 }

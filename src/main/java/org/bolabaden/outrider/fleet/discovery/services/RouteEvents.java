@@ -29,7 +29,7 @@ public final class RouteEvents {
                 events.add(Event.info("route_found")
                         .service(name)
                         .reason(nodes(route.nodes()) + " serves "
-                                + RuleRedactor.of(route.route().rule()) + ", so that all nodes do"));
+                                + RuleRedactor.of(route.route().rule()) + ", so all nodes now accept its requests"));
             }
             List<NodeName> contesting = route.contesting();
             List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());
@@ -64,7 +64,7 @@ public final class RouteEvents {
         return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
                 + nodes(route.nodes()) + " (" + describe(route.route())
                 + "), and serves it to its own clients alone: "
-                + (copies ? "give both the same login and IP allowlist, " : "")
+                + (copies ? "give both the same authentication and IP allowlist, " : "")
                 + "give one of them another host name, or assign it to a node in services.yaml: http: {"
                 + route.route().host().yamlKey() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";

@@ -128,9 +128,9 @@ final class AuthMisconfigurations {
                 .orElse("Add " + login.name() + " to the middlewares of each router that it is meant for");
         return note(
                 "unused " + login.name(),
-                "no router uses the login " + login.name(),
+                "no router uses the auth middleware " + login.name(),
                 owner.map(one -> "the labels of " + one.container().place() + " define it, but a")
-                                .orElse("a") + " login protects only the routers that name it",
+                                .orElse("a") + " middleware protects only the routers that name it",
                 attach + ". If it is not needed, remove it.");
     }
 
@@ -143,8 +143,8 @@ final class AuthMisconfigurations {
                         .limit(1)
                         .map(meant -> note(
                                 "router " + stray.name(),
-                                "the login of " + one.hosts() + " is on another router",
-                                "the labels of " + one.container().place() + " give the login to the router "
+                                "the auth middleware of " + one.hosts() + " is on another router",
+                                "the labels of " + one.container().place() + " give the auth middleware to the router "
                                         + plain(stray.name()) + ", and the rule to " + plain(meant.name()),
                                 "Remove the label " + ROUTERS + plain(stray.name()) + ".middlewares, and set "
                                         + label(meant, stray.middlewares()) + ".")));
@@ -171,7 +171,7 @@ final class AuthMisconfigurations {
                         .map(guarded -> note(
                                 "service " + service + " " + guarded.container().place(),
                                 "clients of " + other.hosts() + " reach "
-                                        + guarded.container().place() + " without its login",
+                                        + guarded.container().place() + " without its auth middleware",
                                 "the labels of " + other.container().place() + " and "
                                         + guarded.container().place() + " both define the service " + service
                                         + ", so Traefik spreads the requests over both",
@@ -192,7 +192,7 @@ final class AuthMisconfigurations {
                         .anyMatch(user -> !USER.matcher(user.strip()).matches()))
                 .map(login -> note(
                         "hash " + login.name(),
-                        "no password fits a user of the login " + login.name(),
+                        "no password can match a user of the auth middleware " + login.name(),
                         "the labels of " + one.container().place()
                                 + " give that user no complete bcrypt, MD5 or SHA-1 hash",
                         "Make the line by 'htpasswd -nB USER'. Double each $ in a Compose file, and nowhere else."));

@@ -66,7 +66,7 @@ record DropReason(String kind, String why, String next) {
                 "old_label",
                 "the label " + asked.label() + " of " + asked.container().place() + " is one of Traefik 1",
                 set(asked.prefix() + "rule", asked.rule())
-                        + " Translate its other labels too, above all a login or a path."));
+                        + " Translate its other labels too, above all those for authentication or paths."));
     }
 
     /** Traefik reads every label that begins with {@code traefik.enable}, so a right one beside a misspelt one does not help. */

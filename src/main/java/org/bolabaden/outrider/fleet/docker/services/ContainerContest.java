@@ -186,7 +186,8 @@ public final class ContainerContest {
         } else if (ports.containsKey(offer.port())) {
             refuse(
                     pool,
-                    ports.get(offer.port()) + " has that port; expected another one before the colon of outrider.tcp");
+                    ports.get(offer.port())
+                            + " already uses that port; choose another with outrider.tcp=OTHER_PORT:CONTAINER_PORT");
         } else {
             freeName(offer)
                     .ifPresentOrElse(

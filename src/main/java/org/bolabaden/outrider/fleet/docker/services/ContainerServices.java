@@ -68,7 +68,8 @@ public record ContainerServices(
                 pool.copies(),
                 isPublic(pool, contest));
         if (backends.isEmpty()) {
-            service = service.with(pool.copies(), Optional.of(ActiveCopy.none("no container of it runs")), backends);
+            service = service.with(
+                    pool.copies(), Optional.of(ActiveCopy.none("none of its containers is running")), backends);
         }
         return bound
                 ? service

@@ -33,7 +33,9 @@ public record HostContests(Map<String, String> reasons) {
                         .map(host ->
                                 Event.warn("route_contested").service(host).reason(reasons.getOrDefault(host, ""))),
                 hosts.ended().stream()
-                        .map(host -> Event.info("route_settled").service(host).reason("one kind of label has it now")));
+                        .map(host -> Event.info("route_settled")
+                                .service(host)
+                                .reason("Traefik's labels and outrider.http no longer both claim it")));
     }
 
     public List<Cause> causes(Instant now) {

@@ -18,7 +18,7 @@ public sealed interface TakenPort {
                     service,
                     service + " is not served on this node",
                     "port " + port
-                            + " is in use by another program on this node, and is kept for it while it is stopped",
+                            + " is in use by another program on this node, and stays reserved for that program while it is stopped",
                     "Stop the program that 'sudo ss -ltnp sport = :" + port
                             + "' names and run 'outrider render --force', or choose another port in outrider.tcp.",
                     now);

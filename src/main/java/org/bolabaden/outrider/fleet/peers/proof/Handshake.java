@@ -25,9 +25,8 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
     static final String OTHER_TOKEN =
             "HTTP 401: it wants the token of its peers.token_file, which must be the same on all nodes";
     static final String WITHHELD =
-            "HTTP 401: it wants the token itself, as an earlier release of Outrider does, and this node"
-                    + " was not asked with that token from its address, so that it may be another machine: upgrade Outrider there, or"
-                    + " reach it by https";
+            "HTTP 401: the peer wants the raw token, as earlier Outrider releases do, but has not"
+                    + " authenticated to this node, so the token is not sent: upgrade Outrider there, or reach it by https";
     static final String UNPROVEN =
             "its answer does not prove that it knows the token of peers.token_file, so that it may be"
                     + " another machine's: set the same one there";

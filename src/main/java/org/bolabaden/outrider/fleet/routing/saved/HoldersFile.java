@@ -43,7 +43,8 @@ final class HoldersFile {
             return FILE.read(stateDirectory.resolve(NAME), Stored::toLedger).orElse(HolderLedger.UNSAVED);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage() + "; the holders of ports are known once a node answers"));
+                    .reason(unreadable.getMessage()
+                            + "; the active copy for each port is unknown until another node answers"));
             return HolderLedger.empty(HolderLedger.Knowledge.LOST);
         }
     }

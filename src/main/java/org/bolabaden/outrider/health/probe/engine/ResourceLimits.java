@@ -58,8 +58,8 @@ final class ResourceLimits {
     void look(long now) {
         if (limited && now - lastMet > QUIET) {
             limited = false;
-            events.emit(UNLIMITED.reason("nothing was refused for " + TimeUnit.NANOSECONDS.toSeconds(QUIET) + " s; "
-                    + postponed + " times a check was put off, and none of them counted"));
+            events.emit(UNLIMITED.reason("no resource limit was hit for " + TimeUnit.NANOSECONDS.toSeconds(QUIET)
+                    + " s; " + postponed + " health checks had been postponed, and none counted as a failure"));
             postponed = 0;
         }
     }

@@ -86,7 +86,7 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
     private FailoverDecision byHand(Named named) {
         Optional<String> obstacle = listed.contains(named.address())
                 ? new ManualPromotion(situation, named).obstacle()
-                : Optional.of("it is no backend of the service");
+                : Optional.of("it is not a backend of the service");
         if (obstacle.isPresent()) {
             return new FailoverDecision.Keep(names(named) + ", but no failover chose it, and " + obstacle.get());
         }
@@ -139,7 +139,7 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
     private FailoverDecision next(Named named, boolean later) {
         Epoch epoch = named.epoch().max(standing.epoch());
         if (!listed.contains(named.address())) {
-            return new FailoverDecision.Depose(epoch, names(named) + ", which is no backend of the service");
+            return new FailoverDecision.Depose(epoch, names(named) + ", which is not a backend of the service");
         }
         if (situation.saysMaster(named.address())) {
             if (standing.isNew() && situation.failing()) {

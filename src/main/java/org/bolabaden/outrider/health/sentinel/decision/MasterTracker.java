@@ -114,14 +114,15 @@ public record MasterTracker(
         if (cutOff.cut().isPresent()) {
             return new Primary.Withheld(
                     cutOff.cut().get().since(),
-                    "this node seems cut off with the primary "
+                    "this node seems isolated together with the primary "
                             + standing.primary().get()
                             + ": no replica acknowledges its writes, and no majority of the sentinels answers");
         }
         BackendId backend = followed.listed().get(standing.primary().get());
         return backend == null
                 ? new Primary.Withheld(
-                        standing.since(), standing.primary().get() + " is the primary, but no backend of the service")
+                        standing.since(),
+                        standing.primary().get() + " is the primary, but not a backend of the service")
                 : new Primary.Offered(backend, standing.since(), Optional.of(standing.epoch()), standing.proof());
     }
 

@@ -122,6 +122,8 @@ public record RolePrimaryDetector(
     @Override
     public Optional<String> contested() {
         List<Endpoint> masters = masters();
-        return masters.size() > 1 ? Optional.of("several say master: " + masters) : Optional.empty();
+        return masters.size() > 1
+                ? Optional.of("several backends report the role master: " + masters)
+                : Optional.empty();
     }
 }

@@ -53,14 +53,15 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
         return new FailoverRisk(
                 "password " + server,
                 "the Redis at " + server + " has another password than the primary",
-                "it refuses the login that " + primary + " takes, and the Sentinels use one password for all servers",
+                "it refuses the credentials that " + primary
+                        + " accepts, and the Sentinels use one password for all servers",
                 send(server, "CONFIG SET requirepass PASSWORD") + ", with the primary's password.");
     }
 
     private FailoverRisk noReplica(Endpoint server, String why) {
         return new FailoverRisk(
                         "role " + server,
-                        "the Redis at " + server + " is no replica of the primary",
+                        "the Redis at " + server + " is not a replica of the primary",
                         why,
                         send(server, "REPLICAOF " + primary.host() + " " + primary.port())
                                 + ". That replaces its data.")
@@ -89,7 +90,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         "the Redis at " + at + " is down",
                         (by.isEmpty()
                                         ? "it does not replicate " + primary
-                                        : "Sentinel calls it down at " + FailoverRisk.list(by))
+                                        : "Sentinel reports it as down at " + FailoverRisk.list(by))
                                 + server.reason()
                                         .map(why -> "; asked by this node: " + why)
                                         .orElse(""),
@@ -100,12 +101,14 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
     private Optional<FailoverRisk> passedOver(Endpoint replica) {
         List<Endpoint> down = sentinelsThatSee(replica, WatchedReplica.Flaw.DOWN);
         if (!down.isEmpty()) {
-            return Optional.of(new FailoverRisk(
-                    "down " + replica,
-                    "Sentinels call the replica at " + replica + " down",
-                    "it answers this node, but gives no valid answer to the PING of " + FailoverRisk.list(down),
-                    "Send 'PING' to " + replica + " from " + down.getFirst().host()
-                            + ", with the Sentinels' login. Look for a firewall, a wrong password or a full disk."));
+            return Optional.of(
+                    new FailoverRisk(
+                            "down " + replica,
+                            "Sentinels report the replica at " + replica + " as down",
+                            "it answers this node, but gives no valid answer to the PING of " + FailoverRisk.list(down),
+                            "Send 'PING' to " + replica + " from "
+                                    + down.getFirst().host()
+                                    + ", with the Sentinels' credentials. Look for a firewall, a wrong password or a full disk."));
         }
         return sentinelsThatSee(replica, WatchedReplica.Flaw.NO_INFO).stream()
                 .findFirst()
@@ -157,7 +160,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                 "the replica at " + replica + " has no link to its primary",
                 refusing
                         ? "the primary " + primary
-                                + " refuses logins, as it does when a replica's masterauth is wrong or missing"
+                                + " rejects authentication attempts, as it does when a replica's masterauth is wrong or missing"
                         : "it does not get connected to " + primary + ", which answers this node",
                 refusing
                         ? send(replica, "CONFIG SET masterauth PASSWORD") + ", with the primary's password."
@@ -179,7 +182,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                 "announce " + replica,
                 "the replica at " + replica + " announces another address",
                 "the primary and the Sentinels know a replica at " + FailoverRisk.list(unlisted)
-                        + ", which is no backend of the service",
+                        + ", which is not a backend of the service",
                 "Send 'CONFIG SET replica-announce-ip " + replica.host() + "', 'CONFIG SET replica-announce-port "
                         + replica.port() + "', 'CONFIG REWRITE' and 'CLIENT KILL TYPE master' to " + replica + "."));
     }

@@ -133,7 +133,7 @@ final class SentinelRisks {
         return new FailoverRisk(
                         "tilt " + sentinel,
                         "the Sentinel at " + sentinel + " stays in TILT mode",
-                        "its process keeps pausing or its clock keeps jumping, and it calls no primary down meanwhile",
+                        "its process keeps pausing or its clock keeps jumping, and it marks no primary as down meanwhile",
                         "Look at the load, the disk, the name server and the clock of " + sentinel.host() + ".")
                 .after(LASTING_TILT);
     }

@@ -51,7 +51,7 @@ record StalledFailover(FailoverReadiness known) {
     private FailoverRisk of(List<Obstacle> all) {
         return new FailoverRisk(
                 SUBJECT,
-                "no failover of " + known.followed().service() + " comes: "
+                "the failover of " + known.followed().service() + " is stalled: "
                         + all.stream().map(Obstacle::name).collect(Collectors.joining(", and ")),
                 all.stream().map(Obstacle::why).collect(Collectors.joining("; ")),
                 all.stream().map(Obstacle::next).collect(Collectors.joining(" ")));
@@ -74,7 +74,7 @@ record StalledFailover(FailoverReadiness known) {
                         new Obstacle(
                                 "Sentinels are in TILT mode",
                                 "a pause or a jump of the clock has caused TILT at " + FailoverRisk.list(tilted)
-                                        + ", where no primary is called down meanwhile",
+                                        + ", where no primary is marked as down meanwhile",
                                 "TILT ends 30 s after the last pause. If it lasts, look at the load, the disk, the name server and the clock there."));
     }
 
@@ -188,7 +188,7 @@ record StalledFailover(FailoverReadiness known) {
     private Obstacle unfinished(SentinelFacts said) {
         return new Obstacle(
                 "the Sentinels have promoted no replica",
-                "they call " + said.view().address() + " down, and try again every "
+                "they report " + said.view().address() + " as down, and try again every "
                         + Duration.ofMillis(2 * said.timers().failoverTimeoutMillis())
                                 .toSeconds() + " s",
                 "Look for '-failover-abort' in their logs. 'SENTINEL FAILOVER "

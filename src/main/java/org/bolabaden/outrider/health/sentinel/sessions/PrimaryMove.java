@@ -149,7 +149,7 @@ public final class PrimaryMove {
         paused = true;
         OptionalLong offset = tries(old, "ROLE").map(PrimaryMove::offset).orElse(OptionalLong.empty());
         if (offset.isEmpty()) {
-            throw new Failed("the primary " + old + " does not tell its offset: try again");
+            throw new Failed("the primary " + old + " does not report its replication offset: try again");
         }
         return offset;
     }
@@ -203,7 +203,7 @@ public final class PrimaryMove {
             rest();
         }
         throw new Failed("its sentinels have begun a failover of " + watch.service()
-                + ", and no primary elsewhere is proven after " + LONGEST_FAILOVER.toSeconds()
+                + ", and no new primary is confirmed after " + LONGEST_FAILOVER.toSeconds()
                 + " s: look at 'outrider failovers'");
     }
 

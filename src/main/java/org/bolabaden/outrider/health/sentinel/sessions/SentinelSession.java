@@ -151,7 +151,7 @@ final class SentinelSession {
             return;
         }
         if (!SentinelId.isValid(name)) {
-            lost(own, new RedisProtocolException("it is no sentinel"));
+            lost(own, new RedisProtocolException("it is not a Sentinel"));
             return;
         }
         id = new SentinelId(name);

@@ -27,7 +27,7 @@ public class Callers {
     private static final Path SELF = Path.of("/proc/self");
     // A request counts as forwarded, with this reason, if its connection closed before its user was found. A proxy
     // disconnects when its client does.
-    private static final String GONE = "who sent it has hung up";
+    private static final String GONE = "the client has disconnected";
 
     private final Stages stages;
 
@@ -100,7 +100,7 @@ public class Callers {
                 return Optional.of(GONE);
             }
             if (owners.isThisProcess(open, client, server)) {
-                return Optional.of("it is a check of this very sidecar");
+                return Optional.of("it is this sidecar's own health check");
             }
             return caller.filter(Callers::isService)
                     .map(uid ->

@@ -121,7 +121,7 @@ final class PassedServiceJson {
             return "this node's connections still go to it, but " + copy.why();
         }
         if (copy.chosen()) {
-            return (local ? "gets this node's connections" : "gets this node's connections, passed through unopened")
+            return (local ? "gets this node's connections" : "gets this node's connections, by TLS passthrough")
                     + (copy.drained() ? ", although it is drained" : "");
         }
         if (copy.drained()) {

@@ -35,7 +35,7 @@ public record DeliveryCounts(MeterRegistry meters) {
 
     private Counter counter(String receiver, String result) {
         return Counter.builder("outrider.notifications")
-                .description("Attempts to notify by how they ended, and events that were dropped before.")
+                .description("Alert delivery attempts by result, and events dropped from a full alert queue.")
                 .tag("receiver", receiver)
                 .tag("result", result)
                 .register(meters);

@@ -52,7 +52,7 @@ final class Mail {
         return names.answering(vertx, how.server(), deadline)
                 .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
                 .<Outcome>map(sent -> new Outcome.Delivered(
-                        "taken by " + how.server() + " for " + String.join(", ", sent.getRecipients())))
+                        "accepted by " + how.server() + " for " + String.join(", ", sent.getRecipients())))
                 .recover(Mail::refusal)
                 .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }

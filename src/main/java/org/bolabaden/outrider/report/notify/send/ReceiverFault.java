@@ -28,7 +28,7 @@ final class ReceiverFault {
         cause = Optional.of(Cause.ofConfiguration(
                 CauseKind.RECEIVER,
                 receiver,
-                "the receiver " + receiver + " does not take messages",
+                "alerts cannot be delivered to the receiver " + receiver,
                 why,
                 "Look at that receiver, and at its entry under 'notify:' in watcher.yaml. 'outrider notify --test "
                         + receiver + "' tries it.",

@@ -199,7 +199,7 @@ class OrderStageTest {
         pebble.start();
         named.close();
 
-        assertThat(awaitFailure(withDns("alder").start())).contains("TXT record", "cannot be reached", "check dns:");
+        assertThat(awaitFailure(withDns("alder").start())).contains("TXT record", "cannot be reached", "check 'dns:'");
         assertThat(pebble.logged("POST /order-plz")).isZero();
     }
 
@@ -422,7 +422,7 @@ class OrderStageTest {
         assertThat(node.told("certificate_ordered"))
                 .singleElement()
                 .asString()
-                .contains("nas.lab.example.org: proven by http-01");
+                .contains("nas.lab.example.org: validated by http-01");
         assertThat(named.texts("_acme-challenge.example.org")).isNotEmpty();
 
         Path watcher = directory.resolve("alder/watcher.yaml");
@@ -468,7 +468,7 @@ class OrderStageTest {
 
         eventually(() -> assertThat(String.join("\n", node.told("certificate_ordered")))
                 .as(node.events::toString)
-                .contains("nas.lab.example.org: proven by http-01", "hidden.second.test: proven by dns-01"));
+                .contains("nas.lab.example.org: validated by http-01", "hidden.second.test: validated by dns-01"));
         assertThat(node.orders().orders())
                 .allMatch(order -> order.failure().isEmpty())
                 .filteredOn(CertificateOrderer.Order::skipped)

@@ -232,7 +232,7 @@ class PublicRecordsTest {
         records.follow(Optional.of(settings(new AddressSource.Echo(List.of(echo(inside)), 1), Withdrawal.DEFAULT)));
         await().atMost(PATIENCE)
                 .until(() -> events.stream()
-                        .anyMatch(event -> event.reason().orElse("").contains("10.1.2.3 is no public address")));
+                        .anyMatch(event -> event.reason().orElse("").contains("10.1.2.3 is not a public address")));
         assertThat(api.of(NAME)).containsExactly("127.0.0.1 outrider node=node1");
     }
 

@@ -54,7 +54,7 @@ class CheckAdviceTest {
         assertThat(advice(server("one", 1, UP, 8008), server("two", 2, DOWN, 8008)))
                 .singleElement()
                 .asString()
-                .startsWith("postgres: HAProxy's own check holds postgres/two down")
+                .startsWith("postgres: HAProxy's own check marks postgres/two down")
                 .contains("check: {type: http, port: 8008}");
     }
 

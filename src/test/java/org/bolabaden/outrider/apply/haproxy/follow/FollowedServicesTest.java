@@ -191,7 +191,7 @@ class FollowedServicesTest {
                         .with("watcher.yaml", "discovery: {}")
                         .lint())
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("tcp.db.balance: belongs into haproxy.cfg"),
+                        line -> assertThat(line).contains("tcp.db.balance: must be set in haproxy.cfg"),
                         line -> assertThat(line).contains("discovery: does not go with --haproxy"));
     }
 }

@@ -121,8 +121,8 @@ class RendererTest {
                 "{s.name.ymal}| text has no property `ymal` in {s.name.ymal}; did you mean `yaml`?",
                 "{s.servers.siez}| list has no property `siez` in {s.servers.siez}; did you mean `size`?",
                 "{s.port.zzz}| number has no property `zzz` in {s.port.zzz}",
-                "{s.cache.scope}| there is no `scope` in {s.cache.scope}, because what it is asked of is nothing here; "
-                        + "ask for that first, with {#if …}",
+                "{s.cache.scope}| there is no `scope` in {s.cache.scope}, because its parent value is null here; "
+                        + "test that value first with {#if …}",
                 "{hapoxy.socket}| there is no `hapoxy` in {hapoxy.socket}; did you mean `haproxy`?",
                 "{zzzzzz}| there is no `zzzzzz` in {zzzzzz}; there are: bindsTcp, cacheTimes, edgeRouters, haproxy, hop, http, httpFrontend, "
                         + "maintenance, node, ownTls, registry, s, services, severalEdges, sites, tcp, traefik, version",

@@ -41,7 +41,7 @@ class RunawayTemplatesTest {
 
         assertThat(fault)
                 .hasMessageStartingWith(directory.resolve("t.tmpl") + ":2:")
-                .hasMessageContaining("the rendered text exceeds 16 MiB, the most it may have");
+                .hasMessageContaining("the rendered text exceeds 16 MiB, the limit");
         assertThat(fault.runaway()).isTrue();
     }
 
@@ -59,7 +59,7 @@ class RunawayTemplatesTest {
 
         assertThat(fault)
                 .hasMessageStartingWith(directory.resolve("t.tmpl") + ":1:")
-                .hasMessageContaining("rendering takes longer than 0.3 s, the most it may");
+                .hasMessageContaining("rendering takes longer than 0.3 s, the limit");
         assertThat(fault.runaway()).isTrue();
     }
 

@@ -30,7 +30,10 @@ class RateAdviceTest {
                                 .startsWith("http.shop.example.org.rate_limit: ")
                                 .contains("count for shop.node1.example.org"),
                         line -> assertThat(line)
-                                .contains("buffers every request", "cache marks no answer", "traefik.version"));
+                                .contains(
+                                        "buffers every request",
+                                        "'cache' sets no Cache-Control header",
+                                        "traefik.version"));
     }
 
     @Test

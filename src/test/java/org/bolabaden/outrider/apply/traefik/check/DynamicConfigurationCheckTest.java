@@ -146,7 +146,7 @@ class DynamicConfigurationCheckTest {
         assertThat(check.lost(before, after))
                 .containsExactly("router 'blog'", "service 'site'", "middleware 'auth'", "tls certificates");
         assertThat(check.lost(after, before)).isEmpty();
-        assertThat(check.lost("http: {{ .x }}\n", after)).containsExactly("what its Go templates ('{{') make");
+        assertThat(check.lost("http: {{ .x }}\n", after)).containsExactly("the output of its Go templates ('{{')");
         assertThat(check.lost("no: [yaml", after))
                 .as("Traefik reads nothing there either")
                 .isEmpty();

@@ -63,7 +63,7 @@ class VersionsTest {
     void aKeyThatCameLaterIsToldWithItsRelease() {
         assertThat(problems("3.3.7", BALANCER.formatted("strategy: p2c")))
                 .containsExactly("traefik/out.yaml:1: unknown key 'strategy' in http.services.s.loadBalancer:"
-                        + " Traefik has it since 3.4.0, and the one beside us is 3.3.7");
+                        + " this key needs Traefik 3.4.0, but this node runs 3.3.7");
     }
 
     @Test

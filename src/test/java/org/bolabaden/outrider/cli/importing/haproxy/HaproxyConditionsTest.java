@@ -25,7 +25,7 @@ class HaproxyConditionsTest {
             })
     void aRefusalOfSomeNamesOfAWildcardClosesItsService(String test) throws Exception {
         assertThat(service(site("http-request deny if { " + test + " }", WILDCARD), "*.a.org"))
-                .contains("in its place: line 10 (http-request deny)", CLOSED);
+                .contains("could not be imported: line 10 (http-request deny)", CLOSED);
     }
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class HaproxyConditionsTest {
     @Test
     void aNameAmongTheClientAddressesClosesTheService() throws Exception {
         assertThat(site("http-request deny unless { src 10.8.0.0/24 office.example.org }"))
-                .contains("in its place: line 10 (http-request deny)", CLOSED);
+                .contains("could not be imported: line 10 (http-request deny)", CLOSED);
     }
 
     @Test
@@ -109,6 +109,9 @@ class HaproxyConditionsTest {
     @Test
     void aRouteForSomeAddressesLetsOnlyThoseIn() throws Exception {
         assertThat(service(site("use_backend shop if { hdr(host) a.org } { src 10.8.0.0/24 }"), "a.org"))
-                .contains("allow: [\"10.8.0.0/24\"]", "shop:80", "line 10 (use_backend) is for some addresses");
+                .contains(
+                        "allow: [\"10.8.0.0/24\"]",
+                        "shop:80",
+                        "line 10 (use_backend) matches only some source addresses");
     }
 }

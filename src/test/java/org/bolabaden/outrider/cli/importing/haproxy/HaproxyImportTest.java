@@ -60,7 +60,7 @@ class HaproxyImportTest {
         String office = " !{ src 10.8.0.0/24 }";
 
         assertThat(site("http-request deny if { path_beg /admin }" + office))
-                .contains("because it also gets /admin*", CLOSED);
+                .contains("because this service now also gets /admin*", CLOSED);
         assertThat(site("acl admin path /admin", "acl admin path_beg /admin/", "http-request deny if admin" + office))
                 .containsSubsequence("paths: [/admin]", "allow: [\"10.8.0.0/24\"]")
                 .doesNotContain(CLOSED);
@@ -140,7 +140,7 @@ class HaproxyImportTest {
     @Test
     void aFrontendAtAnotherPortTakesNothingFromTheSite() throws Exception {
         assertThat(site("frontend inner", "bind :8081", "use_backend api if { hdr(host) a.org }"))
-                .contains("site:80", "it was at port 8081")
+                .contains("site:80", "it listened on port 8081")
                 .doesNotContain("api:80", CLOSED);
     }
 

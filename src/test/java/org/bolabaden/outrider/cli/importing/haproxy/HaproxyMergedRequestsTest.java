@@ -21,7 +21,7 @@ class HaproxyMergedRequestsTest {
     private static final String API = "use_backend api if { path_beg /api }";
     private static final String TLS = "bind :443 ssl crt a.pem";
     private static final String OPTIONAL = "https: {required: false}";
-    private static final String SENT = "plain HTTP is now sent to HTTPS; before, ";
+    private static final String SENT = "plain HTTP is now redirected to HTTPS; in haproxy.cfg, ";
 
     /** The rule for HTTPS is line 9, and the rule for plain HTTP is line 12. */
     private static String ports(String secure, String plain) throws Exception {
@@ -51,10 +51,10 @@ class HaproxyMergedRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', no rule took such requests", "http-request deny, line 9 (http-request deny) refuses"})
+    @CsvSource({"'', no rule matched such requests", "http-request deny, line 9 (http-request deny) refuses"})
     void aSiteThatOnlyPlainHttpReachedIsClosed(String secure, String before) throws Exception {
         assertThat(service(ports(secure, SHOP), "*"))
-                .contains("served by plain HTTP alone; with HTTPS " + before, OPTIONAL, "shop:80", CLOSED);
+                .contains("served only over plain HTTP; over HTTPS " + before, OPTIONAL, "shop:80", CLOSED);
     }
 
     @Test
@@ -75,26 +75,27 @@ class HaproxyMergedRequestsTest {
     @ValueSource(strings = {"", TLS, "http-request deny unless { src 10.8.0.0/24 }"})
     void pathsOfAnotherBackendWithTheSameGuardsAreOnlyNamed(String forAll) throws Exception {
         assertThat(service(site(forAll, API), "*"))
-                .contains("it also gets /api*; before, line 11 (use_backend) sent such requests to api")
+                .contains(
+                        "this service now also gets /api*; in haproxy.cfg, line 11 (use_backend) sent such requests to api")
                 .doesNotContain(CLOSED);
     }
 
     @Test
     void pathsThatRequiredHttpsCloseAServiceThatTakesPlainHttp() throws Exception {
         assertThat(service(site(TLS, "redirect scheme https if { path_beg /admin } !{ ssl_fc }"), "*"))
-                .contains("because it also gets /admin*", CLOSED);
+                .contains("because this service now also gets /admin*", CLOSED);
     }
 
     @Test
     void pathsWithARemovedHeaderCloseAServiceOfTheSameBackend() throws Exception {
         assertThat(service(site("http-request del-header X-Role if { path_beg /admin }"), "*"))
-                .contains("because it also gets /admin*", CLOSED);
+                .contains("because this service now also gets /admin*", CLOSED);
     }
 
     @Test
     void aHeaderThatWasRemovedForAnotherBackendClosesNothing() throws Exception {
         assertThat(service(site("http-request del-header X-Role if { path_beg /api }", API), "*"))
-                .contains("it also gets /api*")
+                .contains("this service now also gets /api*")
                 .doesNotContain(CLOSED);
     }
 }

@@ -45,7 +45,7 @@ class HaproxyUnservedRequestsTest {
         String text = site("stats enable");
 
         assertThat(service(text, "wildcard_haproxy_"))
-                .contains("in its place: line 10 (stats enable)", "[\"/haproxy$\"]", CLOSED);
+                .contains("could not be imported: line 10 (stats enable)", "[\"/haproxy$\"]", CLOSED);
         assertThat(service(text, "*")).doesNotContain(CLOSED);
     }
 

@@ -36,7 +36,8 @@ class RouteOrderTest {
         String text = imported(SHOP, "api: {rule: 'Host(`a.org`) && PathPrefix(`/api`)', service: api, priority: 1}");
 
         assertThat(service(text, "a.org_api")).contains(GETS + "a.org/api, which went to shop");
-        assertThat(service(text, "a.org")).contains("it also took requests such as a.org/api, which now go to api");
+        assertThat(service(text, "a.org"))
+                .contains("its Traefik router also matched requests such as a.org/api, which now go to api");
         assertThat(text).doesNotContain(CLOSED);
     }
 
@@ -46,7 +47,7 @@ class RouteOrderTest {
                 "shop: {rule: 'Host(`a.org`)', service: shop, middlewares: [login]}",
                 "api: {rule: 'Host(`a.org`) && PathPrefix(`/api`)', service: api, priority: 1}");
 
-        assertThat(service(text, "a.org_api")).contains("the visitors that shop", CLOSED);
+        assertThat(service(text, "a.org_api")).contains("the access control that shop", CLOSED);
         assertThat(service(text, "a.org")).doesNotContain(CLOSED);
     }
 
@@ -54,7 +55,7 @@ class RouteOrderTest {
     @ValueSource(strings = {"Host(`a.org`) && Method(`POST`)", "Host(`a.org`)"})
     void aLostRouterToOtherServersClosesTheServiceThatGetsItsRequests(String rule) throws Exception {
         assertThat(service(imported(SHOP, "writes: {rule: '" + rule + "', service: api}"), "a.org"))
-                .contains("keeps out of a.org/", CLOSED);
+                .contains("applies to a.org/", CLOSED);
     }
 
     @Test
@@ -72,13 +73,13 @@ class RouteOrderTest {
         String admin = "admin: {rule: 'HostRegexp(`^(admin|root)[.]a[.]org$`)', service: api, priority: 100}";
 
         assertThat(service(imported(WILDCARD), "*.a.org")).doesNotContain(CLOSED);
-        assertThat(service(imported(WILDCARD, admin), "*.a.org")).contains("the visitors that admin", CLOSED);
+        assertThat(service(imported(WILDCARD, admin), "*.a.org")).contains("the access control that admin", CLOSED);
     }
 
     @Test
     void aPrefixWithAFinalSlashRedirectsThePathWithoutIt() throws Exception {
         assertThat(imported("docs: {rule: 'Host(`a.org`) && PathPrefix(`/docs/`)', service: shop}"))
-                .contains("paths: [/docs]", "redirects: {/docs: /docs/}", "its rule did not take /docs")
+                .contains("paths: [/docs]", "redirects: {/docs: /docs/}", "its Traefik rule did not match /docs")
                 .doesNotContain(CLOSED);
     }
 
@@ -86,7 +87,7 @@ class RouteOrderTest {
     void aHostPatternThatGetsWiderIsClosedAndNotRedirected() throws Exception {
         assertThat(imported(
                         "docs: {rule: 'HostRegexp(`^pr-[0-9]+[.]a[.]org$`) && PathPrefix(`/docs`)', service: shop}"))
-                .contains("its rule, which does not take all requests such as pr-*.a.org/docs", CLOSED)
+                .contains("its rule, which does not match all requests such as pr-*.a.org/docs", CLOSED)
                 .doesNotContain("redirects:");
     }
 

@@ -35,7 +35,7 @@ class TraefikEntryPointsTest {
     @ValueSource(strings = {"office", "ask"})
     void theProxyProtocolClosesAServiceThatMayGoByTheClientsAddress(String guard) throws Exception {
         assertThat(at(BALANCER, "tls: {}, middlewares: [" + guard + "]"))
-                .contains("in its place: proxyProtocol.trustedIPs of the entry point websecure", CLOSED);
+                .contains("could not be imported: proxyProtocol.trustedIPs of the entry point websecure", CLOSED);
     }
 
     @Test

@@ -57,7 +57,7 @@ class TraefikImportTest {
     void aGuardedPrefixClosesTheServiceThatGetsItsOtherEndings() throws Exception {
         String guarded = SHOP + ADMIN + "      traefik.http.routers.admin.middlewares: staff";
 
-        assertThat(imported(guarded)).contains(CLOSED, "keeps out of shop.example.org/admin.x");
+        assertThat(imported(guarded)).contains(CLOSED, "applies to shop.example.org/admin.x");
         assertThat(imported(guarded.replace("/admin`", "/admin/`"))).doesNotContain(CLOSED);
     }
 
@@ -67,13 +67,13 @@ class TraefikImportTest {
                 + ADMIN.replace("Host(`shop.example.org`)", "HostRegexp(`^pr-[0-9]+[.]a[.]org$$`)")
                 + "      traefik.http.routers.admin.middlewares: staff");
 
-        assertThat(text).contains("keeps out of pr-*.a.org/admin.x");
+        assertThat(text).contains("applies to pr-*.a.org/admin.x");
     }
 
     @Test
     void aPathThatTraefikAnswersItselfClosesItsHost() throws Exception {
         assertThat(imported(SHOP + ADMIN + "      traefik.http.routers.admin.service: noop@internal"))
-                .contains(CLOSED, "by noop@internal (router admin)");
+                .contains(CLOSED, "internal service noop@internal (router admin)");
     }
 
     @ParameterizedTest
@@ -116,8 +116,10 @@ class TraefikImportTest {
         String plain = SHOP.replace("tls: true", "entrypoints: web")
                 + "  edge: {image: traefik, command: ['--entrypoints.web.address=:80'";
 
-        assertThat(imported(plain + "]}")).contains("it took plain HTTP").doesNotContain(CLOSED);
-        assertThat(imported(plain + ", '--entrypoints.tls.address=:443']}")).contains(CLOSED, "by plain HTTP alone");
+        assertThat(imported(plain + "]}"))
+                .contains("also served it over plain HTTP")
+                .doesNotContain(CLOSED);
+        assertThat(imported(plain + ", '--entrypoints.tls.address=:443']}")).contains(CLOSED, "only over plain HTTP");
     }
 
     @Test
@@ -131,7 +133,7 @@ class TraefikImportTest {
     @Test
     void aPortThatWasPublishedAtOneAddressIsClosed() throws Exception {
         assertThat(imported("services: {db: {ports: ['10.8.0.1:5432:5432']}}"))
-                .contains(CLOSED, "published at 10.8.0.1 alone");
+                .contains(CLOSED, "published only on 10.8.0.1");
     }
 
     @Test
@@ -146,7 +148,7 @@ class TraefikImportTest {
                       traefik.tcp.services.store.loadbalancer.server.port: 27017
                 """;
 
-        assertThat(imported(store)).contains("its port 27017 is not published").doesNotContain("no rule");
+        assertThat(imported(store)).contains("port 27017 is not published").doesNotContain("no rule");
         assertThat(imported(store + "    ports: ['27017:27017']"))
                 .contains("sni: [store.example.org]")
                 .containsOnlyOnce("backends");
@@ -206,11 +208,11 @@ class TraefikImportTest {
             assertThat(text)
                     .contains("basic_auth", "forward_auth", "strip_path", "5/1s", "5kB")
                     .doesNotContain("hunter2");
-            assertThat(text.lines().filter(line -> line.contains("closed by")))
+            assertThat(text.lines().filter(line -> line.contains("blocks all clients until")))
                     .as(text)
                     .singleElement()
                     .asString()
-                    .contains("it listens at web");
+                    .contains("the router listens at web");
         }
     }
 

@@ -94,7 +94,7 @@ class TraefikMiddlewaresTest {
             })
     void aMiddlewareThatItsKeyCannotExpressClosesTheService(String middleware) throws Exception {
         assertThat(behind(middleware))
-                .contains("in its place: the middleware m0 (", CLOSED)
+                .contains("could not be imported: the middleware m0 (", CLOSED)
                 .doesNotContain("rate_limit", "max_body", "forward_auth", "hunter2");
     }
 
@@ -114,7 +114,8 @@ class TraefikMiddlewaresTest {
     void aLoginServerThatSawAChangedRequestClosesTheService() throws Exception {
         String header = "headers: {customRequestHeaders: {X-Role: guest}}";
 
-        assertThat(behind(header, ASK)).contains("that m1 sees the request after other middlewares", CLOSED);
+        assertThat(behind(header, ASK))
+                .contains("in which m1 authenticates the request after other middlewares", CLOSED);
         assertThat(behind(ASK, header)).doesNotContain(CLOSED);
     }
 
@@ -124,7 +125,7 @@ class TraefikMiddlewaresTest {
                 .contains("rate_limit: \"20/2s\"")
                 .doesNotContain(COMMENT);
         assertThat(behind("rateLimit: {average: 10, burst: 25, period: 1m}"))
-                .contains("rate_limit: \"30/180s\"", "takes 30 requests at once for 25")
+                .contains("rate_limit: \"30/180s\"", "a burst of 30 requests instead of 25")
                 .doesNotContain(CLOSED);
     }
 
@@ -180,7 +181,7 @@ class TraefikMiddlewaresTest {
                 """;
 
         assertThat(service(traefik(HTTPS, compose), "a.org"))
-                .contains("left out: pages; define it in a file")
+                .contains("left out: pages; define this middleware in")
                 .doesNotContain(CLOSED);
     }
 

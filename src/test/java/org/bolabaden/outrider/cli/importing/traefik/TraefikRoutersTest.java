@@ -81,7 +81,7 @@ class TraefikRoutersTest {
         String text = traefik(HTTPS, dynamic(routers, ""));
 
         assertThat(service(text, "b.org")).contains("https: {options: strict@file}");
-        assertThat(service(text, "*.a.org")).contains("in its place: its TLS options strict", CLOSED);
+        assertThat(service(text, "*.a.org")).contains("could not be imported: its TLS options strict", CLOSED);
     }
 
     @Test
@@ -90,6 +90,6 @@ class TraefikRoutersTest {
                 + " admin: {rule: 'Host(`a.org`) && PathPrefix(`/admin`)', service: shop, middlewares: [secure]}";
 
         assertThat(service(traefik(PLAIN, dynamic(routers, "secure: {redirectScheme: {scheme: https}}")), "a.org"))
-                .containsSubsequence("the visitors that admin", "keeps out of a.org/admin", CLOSED);
+                .containsSubsequence("the access control that admin", "applies to a.org/admin", CLOSED);
     }
 }

@@ -178,7 +178,7 @@ class UnknownMeansClosedTest {
                 mapping.put(PLANTED, value);
                 String text = reader.imported(tree);
                 assertThat(text).as("%s", mapping).contains(CLOSED);
-                assertThat(text.lines().filter(line -> line.contains("# closed by")))
+                assertThat(text.lines().filter(line -> line.contains("# 'allow' blocks")))
                         .as("%s%n%s", mapping, text)
                         .anyMatch(line -> line.contains(PLANTED));
             }

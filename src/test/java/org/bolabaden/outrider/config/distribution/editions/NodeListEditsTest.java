@@ -303,7 +303,7 @@ class NodeListEditsTest {
         fleet.node(2).start();
 
         save(2, fleet.without(2, 3));
-        assertThat(fleet.node(1).fault().orElseThrow()).contains("of node2 is not taken: it lacks 2 of 3 nodes");
+        assertThat(fleet.node(1).fault().orElseThrow()).contains("of node2 is rejected: it lacks 2 of 3 nodes");
         assertThat(fleet.node(1).list()).hasSize(3);
 
         save(1, fleet.whole + "# right\n");

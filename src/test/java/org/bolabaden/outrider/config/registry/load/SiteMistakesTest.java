@@ -40,7 +40,7 @@ class SiteMistakesTest {
             http: {a.org: {https: {planted: staff}, B}}                             | 'planted'
             tcp: {a: {port: 1, planted: staff, B}}                                  | 'planted'
             discovery: {planted: staff}                                             | 'planted'
-            udp: {dns: {port: 53, B}}                                               | 'udp' is out of scope
+            udp: {dns: {port: 53, B}}                                               | 'udp' is not supported
             """)
     void eachGetsOneLineWithItsRemedy(String services, String said, @TempDir Path directory) throws IOException {
         Path file = Files.writeString(

@@ -92,11 +92,11 @@ class ErrorHintsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{host: node1, port: ${APP_PORT}}|the variable ${APP_PORT} is not filled in, expected the value itself",
-                "{host: node1, port: '${APP_PORT:-80}'}|the variable ${APP_PORT} is not filled in",
-                "{host: node1, port: $APP_PORT}|the variable $APP_PORT is not filled in",
-                "{host: 'node1.${DOMAIN}', port: 80}|the variable ${DOMAIN} is not filled in",
-                "${BACKEND}|the variable ${BACKEND} is not filled in",
+                "{host: node1, port: ${APP_PORT}}|the variable ${APP_PORT} is not expanded, expected the value itself",
+                "{host: node1, port: '${APP_PORT:-80}'}|the variable ${APP_PORT} is not expanded",
+                "{host: node1, port: $APP_PORT}|the variable $APP_PORT is not expanded",
+                "{host: 'node1.${DOMAIN}', port: 80}|the variable ${DOMAIN} is not expanded",
+                "${BACKEND}|the variable ${BACKEND} is not expanded",
                 "{host: 'http://node1', port: 80}|write the host alone and its port in 'port'",
                 "{host: 'node1:80', port: 80}|write node1 here, and 80 as the port",
                 "{host: \u201cnode1\u201d, port: 80}|typographic quotes",
@@ -113,8 +113,8 @@ class ErrorHintsTest {
     void aVariableIsToldWithWhatBelongsThere() {
         assertThat(mistake("    backends:", "      - host: node1", "        port: ${APP_PORT}"))
                 .isEqualTo(
-                        "services.yaml:6:15: http.a.example.org.backends[0].port: the variable ${APP_PORT} is not filled"
-                                + " in, expected a whole number from 1 to 65535; write the value itself, or fill the file in first,"
+                        "services.yaml:6:15: http.a.example.org.backends[0].port: the variable ${APP_PORT} is not expanded,"
+                                + " expected a whole number from 1 to 65535; write the value itself, or substitute variables first,"
                                 + " with envsubst for example");
     }
 
@@ -128,9 +128,9 @@ class ErrorHintsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "backends:~  - host:node1~    port: 80|line 5 has no space behind 'host:', expected one",
-                "backends:~  - host: node1~    port:80|line 6 has no space behind 'port:', expected one",
-                "balance:random~backends: [node1:80]|line 4 has no space behind 'balance:', expected one",
+                "backends:~  - host:node1~    port: 80|line 5 has no space after 'host:', expected one",
+                "backends:~  - host: node1~    port:80|line 6 has no space after 'port:', expected one",
+                "balance:random~backends: [node1:80]|line 4 has no space after 'balance:', expected one",
                 "backends: [node1:80]~aliases: [*.example.org]|begins with * has a meaning of its own",
                 "check: {path: @health}~backends: [node1:80]|begins with @ has a meaning of its own",
                 "check: {path: \"/a\\.b\"}~backends: [node1:80]|expected single quotes",
@@ -147,8 +147,8 @@ class ErrorHintsTest {
 
     @Test
     void keysThatRanIntoTheirValuesAreToldAsSuch() {
-        assertThat(mistake("    backends: [{host:node1, port: 80}]")).contains("there is no space behind 'host:'");
-        assertThat(mistake("    backends", "      - node1:80")).contains("a colon is missing behind 'backends'");
+        assertThat(mistake("    backends: [{host:node1, port: 80}]")).contains("there is no space after 'host:'");
+        assertThat(mistake("    backends", "      - node1:80")).contains("a colon is missing after 'backends'");
     }
 
     @Test
@@ -161,7 +161,7 @@ class ErrorHintsTest {
     @Test
     void whatHasAColonInsideIsNotTakenForAKey() {
         assertThat(mistake("    backends:", "      - node1:80", "      - http://node1:80", "     }"))
-                .doesNotContain("no space behind");
+                .doesNotContain("no space after");
     }
 
     @Test
@@ -171,7 +171,7 @@ class ErrorHintsTest {
                         .with("watcher.yaml", "state_dir: /srv/${NAME}/state", "haproxy: {socket: $RUN/admin.sock}")
                         .lint())
                 .hasSize(2)
-                .allSatisfy(line -> assertThat(line).contains("is not filled in"));
+                .allSatisfy(line -> assertThat(line).contains("is not expanded"));
     }
 
     @ParameterizedTest
@@ -208,7 +208,7 @@ class ErrorHintsTest {
     void aVariableInALoginIsNotSentAsItStands() {
         assertThat(mistake(
                         "    check: {headers: {Authorization: 'Bearer ${TOKEN:-s3cret}'}}", "    backends: [node1:80]"))
-                .contains("the variable ${TOKEN} is not filled in")
+                .contains("the variable ${TOKEN} is not expanded")
                 .doesNotContain("s3cret");
     }
 
@@ -230,7 +230,7 @@ class ErrorHintsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "~/state,no ~ is filled in",
+        "~/state,~ is not expanded",
         "C:\\outrider\\state,a path of Windows",
         "state\\outrider,a path of Windows"
     })

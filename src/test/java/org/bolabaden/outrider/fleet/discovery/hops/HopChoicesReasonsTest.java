@@ -54,10 +54,10 @@ class HopChoicesReasonsTest {
 
     @Test
     void aHopThatIsStillBeingProvenIsNotBroken() {
-        goesByHeadersWithoutAlarm("the hop to node2 is not proven yet");
+        goesByHeadersWithoutAlarm("forwarding to node2 has not passed a probe yet");
 
         fleet.proven(2, true, true, true);
-        goesByHeadersWithoutAlarm("the hop through HAProxy is not proven yet");
+        goesByHeadersWithoutAlarm("forwarding through HAProxy has not passed a probe yet");
     }
 
     @Test
@@ -133,7 +133,7 @@ class HopChoicesReasonsTest {
     void anOwnerThatIgnoresTheProxyHeaderIsGivenTheLine() {
         fleet.reaches(2);
 
-        goesByHeadersWithoutAlarm("node2 does not take the PROXY protocol from this node");
+        goesByHeadersWithoutAlarm("node2 does not accept the PROXY protocol from this node");
     }
 
     @Test
@@ -152,7 +152,7 @@ class HopChoicesReasonsTest {
         NodeHop hop = fleet.choices().to(https(3));
 
         assertThat(hop.detour()).hasValue(node(2));
-        assertThat(hop.reason()).startsWith("node2 does not take the PROXY protocol");
+        assertThat(hop.reason()).startsWith("node2 does not accept the PROXY protocol");
     }
 
     @Test

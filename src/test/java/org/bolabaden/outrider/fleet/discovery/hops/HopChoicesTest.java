@@ -110,7 +110,7 @@ class HopChoicesTest {
 
         proven(2, true, true, true);
         through.clear();
-        isRefused("not proven yet");
+        isRefused("not passed a probe yet");
         assertThat(shared().registry().forwarding().listener()).isPresent();
 
         through.add(https(2));

@@ -69,7 +69,7 @@ class HopChoicesTrustTest {
         fleet.reaches(2);
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(refusal().orElseThrow()).contains("by way of node2, which does not trust that header");
+        assertThat(refusal().orElseThrow()).contains("relayed through node2, which does not trust that header");
     }
 
     @Test
@@ -77,6 +77,6 @@ class HopChoicesTrustTest {
         fleet.has(2, believing(NODES));
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(refusal().orElseThrow()).contains("it is not proven");
+        assertThat(refusal().orElseThrow()).contains("no probe has confirmed");
     }
 }

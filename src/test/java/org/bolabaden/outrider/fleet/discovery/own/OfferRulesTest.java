@@ -123,7 +123,7 @@ class OfferRulesTest {
             delimiter = '|',
             value = {
                 "PathPrefix(`/`)                            | websecure |               | is not limited to a host name",
-                "Host(`shop`)                               | websecure |               | no full host name",
+                "Host(`shop`)                               | websecure |               | not a fully qualified host name",
                 "Host(`dozzle.node1.example.org`)           | websecure |               | this node's name",
                 "Host(`own.example.org`)                    | websecure |               | discovery.names",
                 "Host(`a.example.org`)                      | intern    |               | clients of other nodes do not arrive",

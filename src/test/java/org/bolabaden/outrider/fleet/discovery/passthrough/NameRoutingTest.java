@@ -51,7 +51,7 @@ class NameRoutingTest {
     void connectionsAreClosedUntilTheOwnerIsProvenToBelieveTheVisitorsAddress() {
         assertClosed(
                 besideAnOwner().lacksProofOf(FIRST),
-                "it is not proven that node1",
+                "no probe has confirmed that node1",
                 "at 10.8.0.1:8443",
                 "--entryPoints.https.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.9");
     }

@@ -145,7 +145,7 @@ class OwnNamesTest {
         assertThat(names.claims()).isEmpty();
         assertThat(names.kept())
                 .singleElement()
-                .matches(router -> router.reason().endsWith("is no full host name"));
+                .matches(router -> router.reason().endsWith("is not a fully qualified host name"));
     }
 
     @ParameterizedTest

@@ -112,7 +112,7 @@ class ComposeReadingTest {
                 "services: {shop: {label_file: labels.txt}} | label_file: labels.txt of shop | basic_auth",
                 "services: {shop: {extends: {file: more.yaml, service: base}}} | extends: more.yaml, base of shop | basic_auth",
                 "services: {shop: {ports: !override ['9090:80']}} | the tag at compose.override.yaml:1 | node1:9090",
-                "services: {shop: {ports: !reset []}} | the tag at compose.override.yaml:1 | nor is one published",
+                "services: {shop: {ports: !reset []}} | the tag at compose.override.yaml:1 | port is unknown",
             })
     void whatOnlyComposeFollowsIsOtherwiseNamedAndCloses(String override, String named, String followed)
             throws Exception {

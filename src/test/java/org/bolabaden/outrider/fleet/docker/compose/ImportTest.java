@@ -124,12 +124,12 @@ class ImportTest {
                         "    backends: [\"node1:5432\"]");
         assertThat(text.replaceAll("yaml:[0-9]+", "yaml"))
                 .contains(
-                        "- traefik (compose.yaml): visitors come in through it",
-                        "- wiki (compose.yaml): its port 80 is not published",
-                        "in its place: the middleware login (digestauth)",
-                        "- api (compose.yaml): of its rule: it goes by method",
+                        "- traefik (compose.yaml): this container is a reverse proxy, not a backend",
+                        "- wiki (compose.yaml): container port 80 is not published",
+                        "could not be imported: the middleware login (digestauth)",
+                        "- api (compose.yaml): its rule cannot be imported: it matches on method",
                         "- other (compose.yaml): ${ELSEWHERE} is not set here",
-                        "- admin (compose.yaml): its port 9000 is published for this host alone",
+                        "- admin (compose.yaml): its port 9000 is published only on loopback",
                         "- db (compose.yaml): it publishes no port and has no host name")
                 .doesNotContain("me:x", "8082", "8083");
     }
@@ -188,7 +188,11 @@ class ImportTest {
                         """)),
                 org.bolabaden.outrider.config.registry.Registry.EMPTY);
 
-        assertThat(text).contains("shop (web-shop-1)", "[\"node1:8080\"]", "- evil (evil): of its rule: expected");
+        assertThat(text)
+                .contains(
+                        "shop (web-shop-1)",
+                        "[\"node1:8080\"]",
+                        "- evil (evil): its rule cannot be imported: expected");
         assertThat(text.lines().filter(line -> line.startsWith("http:"))).hasSize(1);
     }
 

@@ -77,7 +77,7 @@ class LoginAdviceTest {
 
         assertThat(notes(site("shop", service), site("pay", service, STAFF, "routers.pay.middlewares=staff")))
                 .extracting(Cause::title)
-                .containsExactly("clients of shop.example.org reach pay without its login");
+                .containsExactly("clients of shop.example.org reach pay without its auth middleware");
     }
 
     @Test
@@ -86,7 +86,7 @@ class LoginAdviceTest {
             assertThat(notes(site("wiki", damaged, "routers.wiki.middlewares=staff")))
                     .singleElement()
                     .asString()
-                    .contains("no password fits")
+                    .contains("no password can match")
                     .doesNotContain("tDICXhTdG");
         }
     }

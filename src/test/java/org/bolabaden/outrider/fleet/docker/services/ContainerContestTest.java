@@ -77,7 +77,7 @@ class ContainerContestTest {
         assertThat(Contests.of(Registry.EMPTY, offers, nodes).refused())
                 .singleElement()
                 .asString()
-                .contains("db of the project blog on node1", "db of the project shop on node2 has that port");
+                .contains("db of the project blog on node1", "db of the project shop on node2 already uses that port");
     }
 
     @Test

@@ -31,7 +31,7 @@ class ResourceLimitsTest {
         later(60);
 
         assertThat(events).extracting(Event::name).containsExactly("probe_limited", "probe_unlimited");
-        assertThat(events.getLast().reason().orElse("")).contains("2 times a check was put off");
+        assertThat(events.getLast().reason().orElse("")).contains("2 health checks had been postponed");
     }
 
     @Test

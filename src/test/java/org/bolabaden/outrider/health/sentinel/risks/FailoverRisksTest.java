@@ -379,13 +379,13 @@ class FailoverRisksTest {
         assertOneRisk("10.8.0.2:6380 has no link", "Open 10.8.0.1:6380 to 10.8.0.2");
 
         refusingLogins = true;
-        assertOneRisk("refuses logins", "'CONFIG SET masterauth PASSWORD'");
+        assertOneRisk("rejects authentication attempts", "'CONFIG SET masterauth PASSWORD'");
     }
 
     @Test
     void aServerThatFollowsNoListedPrimaryIsNamed() {
         roles.put(redis(3), new RedisRole.Master());
-        assertOneRisk("10.8.0.3:6380 is no replica", "'REPLICAOF 10.8.0.1 6380'");
+        assertOneRisk("10.8.0.3:6380 is not a replica", "'REPLICAOF 10.8.0.1 6380'");
 
         roles.put(redis(3), new RedisRole.Replica(redis(9), false));
         assertOneRisk("it replicates 10.8.0.9:6380");
@@ -396,7 +396,7 @@ class FailoverRisksTest {
 
     @Test
     void aReplicaWithAnotherPasswordIsNamed() {
-        stops(redis(3), "refused the login (WRONGPASS): see that the password file has its password");
+        stops(redis(3), "authentication failed (WRONGPASS): see that the password file has its password");
 
         assertOneRisk("10.8.0.3:6380 has another password");
     }

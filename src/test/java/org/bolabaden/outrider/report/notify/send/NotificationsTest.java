@@ -213,7 +213,7 @@ class NotificationsTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(notifications.causes(Instant.now()))
                         .extracting(Cause::title)
-                        .containsExactly("the receiver channel does not take messages"));
+                        .containsExactly("alerts cannot be delivered to the receiver channel"));
         assertThat(notifications.reports())
                 .flatExtracting(ReceiverReport::delivered)
                 .isEmpty();

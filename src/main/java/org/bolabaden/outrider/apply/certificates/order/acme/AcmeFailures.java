@@ -99,7 +99,8 @@ public final class AcmeFailures {
             case "rateLimited" -> "the fleet waits as long as the CA asks";
             case "connection" -> "open port 80 on every node that the name leads to, and take dead nodes out of DNS";
             case "dns" -> "check the name in public DNS";
-            case "unauthorized", "incorrectResponse" -> "check that public DNS leads the name to this fleet alone";
+            case "unauthorized", "incorrectResponse" ->
+                "check that public DNS resolves the name only to this fleet's nodes";
             case "caa" -> "allow the CA in the domain's CAA record";
             case "rejectedIdentifier" -> "put a certificate for this name into certificates.import_dir instead";
             case "invalidContact", "unsupportedContact" -> "correct certificates.email";

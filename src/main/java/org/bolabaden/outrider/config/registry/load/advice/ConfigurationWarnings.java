@@ -64,7 +64,7 @@ public final class ConfigurationWarnings {
                     .forEach(
                             host -> advice.warn(
                                     "http." + host,
-                                    "has no backends, and this node serves no client there; expected 'discovery: {}' in watcher.yaml"));
+                                    "has no backends, so this node does not serve it; expected 'discovery: {}' in watcher.yaml"));
         }
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
@@ -98,7 +98,7 @@ public final class ConfigurationWarnings {
                     .forEach(
                             service -> warn(
                                     service.section().key() + "." + service.name() + ".middlewares",
-                                    "are Traefik's, and HAProxy serves " + service.name() + " without "
+                                    "work only in Traefik, and HAProxy serves " + service.name() + " without "
                                             + service.middlewares().orElse(List.of())
                                             + "; expected builtin:traefik-http alone, or keys that both proxies know, such as basic_auth"));
         }
@@ -193,7 +193,9 @@ public final class ConfigurationWarnings {
 
     private void checkSentinelCount(String path, int sentinels) {
         if (sentinels < FEWEST_SENTINELS) {
-            warn(path, "has " + sentinels + ", of which none may fail; expected at least " + FEWEST_SENTINELS);
+            warn(
+                    path,
+                    "has " + sentinels + ", so the quorum is lost if one fails; expected at least " + FEWEST_SENTINELS);
         } else if (sentinels % 2 == 0) {
             warn(
                     path,

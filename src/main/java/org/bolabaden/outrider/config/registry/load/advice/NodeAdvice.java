@@ -83,9 +83,9 @@ public final class NodeAdvice {
                 Stream.concat(known.stream(), often)
                         .filter(node -> isNearly(host, node))
                         .findFirst()
-                        .ifPresent(
-                                node -> lines.add("backends: the host '" + host + "' is taken for another node than '"
-                                        + node + "'; expected '" + node + "' if that is meant"));
+                        .ifPresent(node ->
+                                lines.add("backends: the host '" + host + "' is treated as a different node from '"
+                                        + node + "'; write '" + node + "' if they are the same"));
             }
         });
         return lines;

@@ -39,7 +39,8 @@ final class SiteAdvice {
                                     "builtin:.*-" + service.section().key()))) {
                 of.accept(
                         "",
-                        "has rules for the proxy, and no built-in template renders them on this node; expected one, or service.site in your own");
+                        "has proxy settings, but no built-in template applies them on this node; add one under"
+                                + " 'templates:' in watcher.yaml, or use service.site in your own template");
             }
             if (!service.wire().verified()) {
                 of.accept(
@@ -49,7 +50,8 @@ final class SiteAdvice {
             if (service.hosts().isEmpty() && byName.contains(service.port().orElse(0))) {
                 of.accept(
                         ".port",
-                        "is shared by sni: if its server speaks first, as for mail and MySQL, clients wait 2 s for that; expected a port of its own then");
+                        "is shared by SNI, so clients of a server-first protocol such as SMTP or MySQL wait 2 s for"
+                                + " the greeting; give such a service its own port");
             }
         }
     }
@@ -57,15 +59,16 @@ final class SiteAdvice {
     private static void ofHaproxy(Site site, BiConsumer<String, String> say) {
         site.entrance()
                 .options()
-                .ifPresent(
-                        options -> say.accept(
-                                ".https.options",
-                                "are Traefik's, and may ask for a client's certificate, so that HAProxy answers 503; expected builtin:traefik-http"));
+                .ifPresent(options -> say.accept(
+                        ".https.options",
+                        "work only in Traefik and may require mTLS, so HAProxy answers 503 for this service; serve"
+                                + " it with the template builtin:traefik-http"));
         site.entrance()
                 .resolver()
-                .ifPresent(resolver -> say.accept(
-                        ".https.resolver",
-                        "is Traefik's; expected the certificate in the directory of haproxy.certificate"));
+                .ifPresent(
+                        resolver -> say.accept(
+                                ".https.resolver",
+                                "works only in Traefik; for HAProxy, put the certificate into the directory of haproxy.certificate"));
     }
 
     private static void ofTraefik(Service service, NodeSettings.Traefik traefik, BiConsumer<String, String> say) {
@@ -73,12 +76,10 @@ final class SiteAdvice {
         if (service.site().maxSessions().isPresent()) {
             say.accept(
                     ".max_sessions",
-                    "is HAProxy's, and Traefik ignores it; expected an inFlightReq among its middlewares");
+                    "works only in HAProxy, and Traefik ignores it; for Traefik, add an inFlightReq middleware to the service");
         }
         if (!service.site().errorPages().isEmpty()) {
-            say.accept(
-                    ".error_pages",
-                    "are HAProxy's, and Traefik serves no files; expected an errors among its middlewares");
+            say.accept(".error_pages", "work only in HAProxy; for Traefik, add an 'errors' middleware to the service");
         }
         if (service.wire().proxyProtocol() != 0) {
             say.accept(

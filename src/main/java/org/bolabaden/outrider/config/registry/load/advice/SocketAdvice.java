@@ -26,7 +26,8 @@ public final class SocketAdvice {
                 .anyMatch(service -> service.primary().isPresent());
         return Optional.of("haproxy.socket: is not set, "
                 + (reloads
-                        ? "so each change reloads HAProxy: a new primary at once, verdicts and drains at most every 5 s, weights every 30 s"
+                        ? "so each change reloads HAProxy: a new primary at once, health changes and drains at most"
+                                + " every 5 s, weights every 30 s"
                         : "and no template has a reload command, so HAProxy learns of no change until you reload it")
                 + ". Outrider also lacks HAProxy's request rates, response times and open sessions, and cannot see whether HAProxy runs the file"
                 + (anyPrimary ? " or cut the sessions to an earlier primary" : "")

@@ -41,7 +41,7 @@ public final class CheckTlsSchema {
      */
     public static Optional<CheckTls.Credentials> credentials(Fields fields, Key<Path> certificate, Key<Path> key) {
         if (fields.has(key) && !fields.has(certificate)) {
-            fields.error("'" + certificate.name() + "' is missing, expected the one of the key");
+            fields.error("'" + certificate.name() + "' is missing, expected the certificate that belongs to 'key'");
         }
         return fields.get(certificate)
                 .map(file -> new CheckTls.Credentials(file, fields.get(key).orElse(file)));

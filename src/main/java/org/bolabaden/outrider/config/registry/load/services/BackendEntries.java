@@ -46,10 +46,10 @@ final class BackendEntries {
         } else {
             service.keys()
                     .located(ServiceSchema.IGNORE)
-                    .ifPresent(
-                            at -> mistakes.add(
-                                    at,
-                                    "is for a backend of HAProxy, expected an entry without backends, and haproxy.follow in watcher.yaml"));
+                    .ifPresent(at -> mistakes.add(
+                            at,
+                            "applies only to a backend from haproxy.cfg; remove this key, or remove 'backends' and set"
+                                    + " haproxy.follow in watcher.yaml"));
         }
         return false;
     }
@@ -59,12 +59,11 @@ final class BackendEntries {
         (service.section() == Section.HTTP ? ServiceSchema.HTTP : ServiceSchema.TCP)
                 .keys().stream()
                         .filter(key -> !ALLOWED.contains(key))
-                        .forEach(
-                                key -> keys.located(key)
-                                        .ifPresent(
-                                                at -> mistakes.add(
-                                                        at,
-                                                        "belongs into haproxy.cfg, expected only check, sentinel, primary, standbys, maintenance or ignore without backends")));
+                        .forEach(key -> keys.located(key)
+                                .ifPresent(at -> mistakes.add(
+                                        at,
+                                        "must be set in haproxy.cfg; an entry without backends accepts only check, sentinel,"
+                                                + " primary, standbys, maintenance or ignore")));
         keys.located(PrimarySchema.PRIMARY)
                 .filter(choice -> !choice.value().equals(PrimarySchema.Choice.ROLE))
                 .ifPresent(at -> mistakes.add(at, "names a backend, expected role, or a list of backends"));

@@ -57,8 +57,8 @@ final class LabelledHosts {
         if (pattern.filter(host -> !host.isPattern() || !host.isFull()).isPresent()) {
             mistakes.add(
                     service.name(),
-                    "such a pattern needs backends, expected them, or a star before the domain of the labels' pattern, as in"
-                            + " \"*.apps.example.org\"");
+                    "this host pattern needs 'backends'; to refer to a pattern in container labels, put * before"
+                            + " its domain, as in \"*.apps.example.org\"");
         }
         all.put(
                 pattern.map(ClaimedHost::text)
@@ -81,7 +81,8 @@ final class LabelledHosts {
         service.keys()
                 .located(ServiceSchema.CHECK)
                 .ifPresent(at -> mistakes.add(
-                        at, "goes through each node's Traefik, expected one of type http without address and port"));
+                        at,
+                        "goes through each node's Traefik, expected a check of type http without address and port"));
         return Optional.empty();
     }
 
@@ -92,7 +93,7 @@ final class LabelledHosts {
             if (nodes.contains(node)) {
                 found.add(node);
             } else {
-                mistakes.add(one, "is no node, expected one of " + nodes);
+                mistakes.add(one, "is not a known node, expected one of " + nodes);
             }
         }
         return found;

@@ -72,7 +72,8 @@ public final class RegistrySchema {
             "Services that clients reach by port.");
 
     private static final String NO_UDP =
-            "is out of scope, as HAProxy passes no UDP on, expected udp routers in a file of Traefik's own, or a DNS record for each node that has the service";
+            "is not supported, because HAProxy does not proxy UDP; use udp routers in Traefik's file"
+                    + " provider, or a DNS record for each node that has the service";
 
     /** The schema of services.yaml itself. */
     public static final MappingSchema<RawRegistry> ROOT = MappingSchema.checked(
@@ -149,7 +150,7 @@ public final class RegistrySchema {
         if (ServiceSchema.TCP_NAME.parse(name).isEmpty()) {
             mistakes.add(
                     pool,
-                    "the service's name is too long for one, expected at most "
+                    "the service's name is too long for a read pool, expected at most "
                             + (ServiceSchema.LONGEST_NAME - ENDING.length()) + " characters");
             return Optional.empty();
         }

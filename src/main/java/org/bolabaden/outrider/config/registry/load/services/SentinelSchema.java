@@ -43,8 +43,8 @@ final class SentinelSchema {
     private static final Key<String> USER = Key.optional(
             "user",
             RedisCheckSchema.USER_NAME,
-            "The ACL user for Redis, and for the sentinels unless they have a login of their own. Default: the default"
-                    + " user.");
+            "The ACL user for Redis, and for the sentinels unless they have their own credentials."
+                    + " Default: the default user.");
     private static final Key<Path> PASSWORD_FILE = FilePaths.limited(
             "password-file",
             "File with the password for Redis in its first line, and for the sentinels unless they have one of their"

@@ -76,7 +76,8 @@ final class ServiceSchema {
     static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",
             new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
-            "Traefik middlewares that each request passes first, such as a login: [auth@file]. []: none is needed.");
+            "Traefik middlewares that each request passes first, such as authentication:"
+                    + " [auth@file]. []: none is needed.");
     static final Key<Integer> PORT =
             Key.optional("port", Scalars.PORT, "The port that HAProxy binds on every node. Required with backends.");
     static final Key<Boolean> IGNORE =
@@ -95,18 +96,18 @@ final class ServiceSchema {
                     "a mapping with backends",
                     with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
                     ServiceSchema::http)
-            .refusing(
-                    Map.of(
-                            "port",
-                            "belongs to tcp services, an http service is found by its host name",
-                            "sentinel",
-                            "belongs to tcp services",
-                            "primary",
-                            "belongs to tcp services",
-                            "read_pool",
-                            "belongs to tcp services",
-                            "accept_proxy",
-                            "holds for all http services of a node, expected it under haproxy in watcher.yaml, or proxyProtocol at Traefik's entry point"));
+            .refusing(Map.of(
+                    "port",
+                    "belongs to tcp services, an http service is found by its host name",
+                    "sentinel",
+                    "belongs to tcp services",
+                    "primary",
+                    "belongs to tcp services",
+                    "read_pool",
+                    "belongs to tcp services",
+                    "accept_proxy",
+                    "applies to all http services of a node, expected it under haproxy in watcher.yaml, or"
+                            + " proxyProtocol at Traefik's entry point"));
 
     static final MappingSchema<Values> TCP = MappingSchema.<Values>checked(
                     "a mapping with port and backends",
@@ -156,7 +157,7 @@ final class ServiceSchema {
 
     private static Optional<Values> http(Fields fields) {
         if (fields.has(BACKENDS)) {
-            fields.error(NODES, "the backends say where it runs, expected one of the two");
+            fields.error(NODES, "cannot be combined with 'backends', expected one of the two");
         } else {
             Stream.concat(
                             Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireSchema.TLS, DEPENDS_ON),

@@ -227,7 +227,7 @@ public final class SiteSchema {
         if (site.changes().stripPath() && site.reach().paths().stream().anyMatch(HostClaim::isExact)) {
             refuse.accept(
                     STRIP_PATH,
-                    "would leave nothing of a path that ends with $, expected that at a service of its own");
+                    "cannot strip an exact path (one that ends with $); move that path to a separate service");
         }
         if (!site.errorPages().stream()
                 .allMatch(page -> String.valueOf(page.getFileName()).matches(ERROR_PAGE))) {
@@ -244,13 +244,15 @@ public final class SiteSchema {
         if (site.isGuarded()) {
             refuse.accept(
                     ServiceSchema.CACHE,
-                    "would let caches serve protected pages to any client, expected it at a service of its own for the public paths");
+                    "would let caches serve protected pages to any client; move the public paths to a separate"
+                            + " service, and cache only that");
         }
         if (site.entrance().options().isPresent()
                 && (site.entrance().plain() || service.hosts().stream().anyMatch(HostPattern::isWild))) {
             refuse.accept(
                     HTTPS,
-                    "its options hold neither for plain HTTP nor for hosts by pattern, expected full host names and 'required: true'");
+                    "TLS options apply neither to plain HTTP nor to wildcard hosts, expected full host names"
+                            + " and 'required: true'");
         }
         if (service.primary().isPresent()) {
             refuse.accept(

@@ -68,8 +68,8 @@ final class DnsAddressSchema {
         int agree = fields.value(AGREE);
         int different = new HashSet<>(services).size();
         if (agree > different) {
-            fields.error("'agree' is " + agree + ", with " + different
-                    + " different in 'echo'; expected as many services at least");
+            fields.error("'agree' is " + agree + ", but 'echo' lists " + different
+                    + " distinct URLs; add URLs, or lower 'agree'");
         }
         return new AddressSource.Echo(services, agree);
     }
@@ -80,12 +80,13 @@ final class DnsAddressSchema {
                 .map(RecordType::of)
                 .filter(type -> !types.add(type))
                 .findFirst()
-                .ifPresent(type -> fields.error("'static' has two addresses for " + type + ", expected one of a kind"));
+                .ifPresent(type ->
+                        fields.error("'static' has two addresses for " + type + ", expected one per address family"));
     }
 
     private static void onlyWith(Fields fields, Key<?> key, Key<?> other) {
         if (fields.has(key) && !fields.has(other)) {
-            fields.error("'" + key.name() + "' goes with '" + other.name() + "', expected it left out");
+            fields.error("'" + key.name() + "' is valid only together with '" + other.name() + "'; remove it");
         }
     }
 }

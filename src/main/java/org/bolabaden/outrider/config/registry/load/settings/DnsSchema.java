@@ -194,7 +194,7 @@ final class DnsSchema {
         for (Located<String> name : fields.list(NAMES)) {
             String shown = QuotableText.name(name.value());
             if (!known.add(name.value())) {
-                mistakes.add(name, shown + " stands here twice, expected it once");
+                mistakes.add(name, shown + " is listed twice, expected it once");
             }
             if (zone.isPresent() && !isIn(name.value(), zone.get())) {
                 mistakes.add(name, shown + " is not in the zone, expected a name in " + QuotableText.part(zone.get()));

@@ -31,7 +31,7 @@ final class FrontDoorSchema {
                             Scalars.<Optional<FrontDoorRules>>onOrOff(
                                     Optional.of(FrontDoorRules.DEFAULT), Optional.empty()),
                             MappingSchema.of(
-                                    "a mapping such as {ca_file: visitors-ca.pem}",
+                                    "a mapping such as {ca_file: clients-ca.pem}",
                                     List.of(CERTIFICATES, DNS, CA_FILE),
                                     fields -> Optional.of(new FrontDoorRules(
                                             fields.value(CERTIFICATES), fields.value(DNS), fields.get(CA_FILE))))),

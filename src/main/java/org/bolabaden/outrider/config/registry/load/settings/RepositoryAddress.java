@@ -45,7 +45,7 @@ public final class RepositoryAddress {
         }
         return repo.startsWith("/") || SCP_LIKE.matcher(repo).matches()
                 ? Optional.empty()
-                : Optional.of("is no address of a repository, " + EXPECTED);
+                : Optional.of("is not a git repository URL, " + EXPECTED);
     }
 
     private static Optional<String> ofUrl(String scheme, Optional<String> user, boolean hasPassword) {

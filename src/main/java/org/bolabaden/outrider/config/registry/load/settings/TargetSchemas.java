@@ -184,7 +184,7 @@ final class TargetSchemas {
     private static Optional<Target> webhook(Fields fields) {
         Optional<Token> token = fields.get(TOKEN_FILE).map(file -> new Token(fields.get(TOKEN_HEADER), file));
         if (fields.has(TOKEN_HEADER) && !fields.has(TOKEN_FILE)) {
-            fields.error("'token_file' is missing, expected the one of the header");
+            fields.error("'token_file' is missing, expected the file with the token to send in that header");
         }
         return address(fields).map(url -> new Webhook(url, token, fields.get(SIGNATURE_FILE)));
     }

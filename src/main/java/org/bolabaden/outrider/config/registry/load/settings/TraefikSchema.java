@@ -56,7 +56,8 @@ final class TraefikSchema {
                     "the address of Traefik's API",
                     "http:// with a host and perhaps a port, such as http://127.0.0.1:8080, without user, query"
                             + " or fragment"),
-            "The URL of Traefik's API, which shows its release and your other routers, so that none of their logins is bypassed. Default: where metrics are.");
+            "The URL of Traefik's API, which shows its release and your other routers, so that their"
+                    + " authentication is not bypassed. Default: where metrics are.");
 
     private static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",

@@ -43,7 +43,8 @@ class ConfigurationWarningsTest {
     @Test
     void fewSentinelsAndAnEvenNumberAreWeakerThanTheyLook() throws ConfigurationException {
         assertThat(advice(sentinels("n1:1", "n2:1")))
-                .containsExactly("tcp.redis.sentinel.sentinels: has 2, of which none may fail; expected at least 3");
+                .containsExactly(
+                        "tcp.redis.sentinel.sentinels: has 2, so the quorum is lost if one fails; expected at least 3");
         assertThat(advice(sentinels("n1:1", "n2:1", "n3:1", "n4:1")))
                 .containsExactly("tcp.redis.sentinel.sentinels: has 4, which tolerate"
                         + " no more failures than 3; expected an odd number");

@@ -91,7 +91,7 @@ class OwnNodeTest {
         assertThat(local("node1", two)).isEmpty();
         assertThat(advice("node1", two))
                 .hasSize(2)
-                .allMatch(line -> line.contains("is taken for another node than 'node1'"));
+                .allMatch(line -> line.contains("is treated as a different node from 'node1'"));
     }
 
     @Test
@@ -128,8 +128,8 @@ class OwnNodeTest {
             String backends = "[{host: " + misspelt + ", port: 80}, {host: node2.example.org, port: 80}]";
             assertThat(advice("node1.example.org", backends))
                     .containsExactly("backends: the host '" + misspelt
-                            + "' is taken for another node than 'node1.example.org'; expected 'node1.example.org' if that"
-                            + " is meant");
+                            + "' is treated as a different node from 'node1.example.org'; write 'node1.example.org'"
+                            + " if they are the same");
         }
         assertThat(advice("node-a.example.org", "[{host: node-b.example.org, port: 80}, {host: web, port: 80}]"))
                 .isEmpty();
