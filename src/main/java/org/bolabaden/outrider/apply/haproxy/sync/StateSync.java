@@ -55,6 +55,7 @@ final class StateSync {
     private final OwnServerChanges changed;
     private final ForcedDownServers holds = new ForcedDownServers();
     private final UnconfirmedRemovals removals = new UnconfirmedRemovals();
+    private final OperatorReturns operatorReturns = new OperatorReturns();
     private final RestoredChanges returning;
     private final CommandSender sender;
     private final DriftDetector drift;
@@ -331,6 +332,8 @@ final class StateSync {
                 .forEach((ref, change) ->
                         state.server(ref).ifPresent(server -> todo.addAll(LeftoverChanges.undo(change, server))));
         todo.removeIf(holds::isFutile);
+        Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
+        todo.removeIf(command -> command instanceof Command.HealthDown && returned.contains(command.server()));
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
                 .filter(command -> command instanceof AddServer && rejected.holds(command))

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.plan.ServerHandling.Order;
  * once, because HAProxy alone would have kept them: otherwise quick restarts in a row would leave a whole pool waiting for its rise.
  *
  * <p>HAProxy counts no failures of a server that is marked down, so the outage's length stands in for that count. In doubt the server
- * waits, unless its pool has no other. Confined to the applier's thread.
+ * waits, unless its pool has no other, not even a backup. Confined to the applier's thread.
  */
 final class UnconfirmedRemovals {
     // Outrider's own checks see the end of an outage up to this much later.
@@ -44,12 +44,12 @@ final class UnconfirmedRemovals {
 
         boolean isUnconfirmed(HaproxyCheckTiming check, boolean needed) {
             Duration length = Duration.ofNanos(ended - began);
+            Duration whole = length.plus(check.interval().orElse(Duration.ZERO).multipliedBy(counted));
             if (needed) {
-                return !failed || length.compareTo(check.longestFall().plus(LAG)) < 0;
+                return !failed || whole.compareTo(check.longestFall().plus(LAG)) < 0;
             }
             boolean passedAllAlong = !failed && length.toNanos() > 2 * ReadingSchedule.FULL_PASS;
-            Duration unnoticed = check.interval().orElse(Duration.ZERO).multipliedBy(counted);
-            return passedAllAlong || length.plus(unnoticed).compareTo(check.shortestFall()) < 0;
+            return passedAllAlong || whole.compareTo(check.shortestFall()) < 0;
         }
     }
 
@@ -120,7 +120,6 @@ final class UnconfirmedRemovals {
 
     private static boolean serves(DesiredState.Server server, ActualState actual) {
         return isHealthy(server)
-                && !actual.backup(server.ref())
                 && actual.server(server.ref()).filter(ServerState::serving).isPresent();
     }
 }

@@ -51,6 +51,51 @@ class WrittenRiseTest {
     }
 
     @Test
+    void theOnlyActiveServerWaitsForItsRiseWhileABackupServes() throws Exception {
+        TcpServer first = TcpServer.echo();
+        int port = first.port();
+        try (SteppedSync pool = new SteppedSync(
+                directory,
+                HaproxyVersion.V3_2,
+                "server one 127.0.0.1:" + port + " check inter 100ms fall 100 rise 10000",
+                "server two 127.0.0.1:2 backup")) {
+            awaitResult(pool, "L4OK");
+            pool.apply(Plans.service("pool").maint(HOST, port).ready(HOST, 2));
+            first.close();
+            awaitResult(pool, "L4CON");
+            pool.skip(Duration.ofSeconds(11));
+
+            pool.apply(Plans.service("pool").ready(HOST, port).ready(HOST, 2));
+
+            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maint", "drain"})
+    void aServerThatTheOperatorSetsReadyStaysInUntilOurChecksHaveHadTimeToPass(String state) throws Exception {
+        try (TcpServer first = TcpServer.echo();
+                SteppedSync pool = new SteppedSync(
+                        directory,
+                        HaproxyVersion.V3_2,
+                        "server one 127.0.0.1:" + first.port() + " check rise 10000",
+                        "server two 127.0.0.1:2")) {
+            Plans out = Plans.service("pool").maint(HOST, first.port()).ready(HOST, 2);
+            pool.haproxy.byHand("set server pool/one state " + state);
+            pool.apply(out);
+            pool.skip(Duration.ofMinutes(1));
+
+            pool.haproxy.byHand("set server pool/one state ready");
+            pool.apply(out);
+            assertThat(pool.haproxy.server("pool", "one").serving()).isTrue();
+
+            pool.skip(Duration.ofSeconds(4));
+            pool.apply(out);
+            assertThat(pool.haproxy.server("pool", "one").serving()).isFalse();
+        }
+    }
+
+    @Test
     void aReloadDuringAnOutageDoesNotShortenIt() throws Exception {
         // The new worker's first check of the last server comes late, so that server is up until Outrider takes it out
         // again.
