@@ -106,6 +106,39 @@ enum Allowed {
             return history.behaviours(server, at - 60, at).anyMatch(Behaviour::failsClients);
         }
     },
+    LAST_SERVER_SKIPS_ITS_RISE("If no other server is up, not even a `backup`, it can skip its `rise`") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            DrawnCheck check = history.backend.check();
+            double returned = history.sameSince(server, at);
+            double removed = history.sameSince(server, returned - 0.01);
+            return history.samples(returned - 2, returned + 1)
+                            .anyMatch(sample -> history.backend
+                                    .eachServer()
+                                    .allMatch(other -> other == server
+                                            || !sample.ours().get(other).serves()
+                                            || history.behaviour(other, sample.at())
+                                                    .failsClients()))
+                    && !history.behaviours(server, removed, removed + check.longestFall() + 2)
+                            .allMatch(check.form()::fails);
+        }
+    },
+    DOUBTFUL_OUTAGE_NEEDS_A_RISE("that HAProxy alone would have noticed only by chance") {
+        @Override
+        boolean applies(History history, int server, double at) {
+            DrawnCheck check = history.backend.check();
+            double removed = history.sameSince(server, at);
+            return history.samples(at - 1, at)
+                            .anyMatch(sample -> !sample.ours().get(server).up()
+                                    && sample.alone().get(server).up())
+                    && history.changes.stream()
+                            .filter(change -> change.server() == server)
+                            .filter(change -> change.at() <= removed && change.at() > removed - check.longestFall() - 1)
+                            .anyMatch(change -> history.behaviours(
+                                            server, change.at(), change.at() + check.shortestFall())
+                                    .allMatch(check.form()::fails));
+        }
+    },
     UNWRITTEN_FALL("If haproxy.cfg has no `fall`") {
         @Override
         boolean applies(History history, int server, double at) {

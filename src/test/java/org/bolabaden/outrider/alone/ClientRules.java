@@ -23,6 +23,10 @@ final class ClientRules {
                 .filter(request -> isSteady(history, request.at()))
                 .filter(request -> history.backend
                         .eachServer()
+                        .noneMatch(
+                                server -> Allowed.DOUBTFUL_OUTAGE_NEEDS_A_RISE.applies(history, server, request.at())))
+                .filter(request -> history.backend
+                        .eachServer()
                         .noneMatch(server -> history.wasHealthy(server, request.at(), request.at())
                                 && Allowed.TRIAL_AFTER_ERRORS.applies(history, server, request.at())))
                 .toList();

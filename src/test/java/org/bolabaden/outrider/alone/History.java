@@ -72,6 +72,17 @@ final class History {
         return samples.stream().filter(sample -> sample.at() >= from && sample.at() <= to);
     }
 
+    /** Returns since when the server has been up, or down, in our HAProxy as it is at that time. */
+    double sameSince(int server, double at) {
+        List<Sample> earlier = samples(0, at).toList().reversed();
+        return earlier.stream()
+                .takeWhile(sample -> sample.ours().get(server).up()
+                        == earlier.getFirst().ours().get(server).up())
+                .mapToDouble(Sample::at)
+                .min()
+                .orElse(0);
+    }
+
     /** Whether all samples of that time agree with the claim. Too few samples prove nothing. */
     boolean throughout(double from, double to, Predicate<Sample> claim) {
         return samples(from, to).allMatch(claim) && samples(from, to).count() >= to - from;

@@ -35,7 +35,8 @@ final class StateRules {
                                 && !earlier.alone().get(server).up()
                                 && history.behaviours(server, earlier.at() - check.longestFall(), earlier.at())
                                         .allMatch(check.form()::fails)
-                                && isUndisturbed(history, server, earlier.at(), sample.at())));
+                                && isUndisturbed(history, server, earlier.at(), sample.at()))
+                && !Allowed.LAST_SERVER_SKIPS_ITS_RISE.applies(history, server, sample.at()));
     }
 
     /** After a reload with a state file, a server that was down may have to rise anew. */
