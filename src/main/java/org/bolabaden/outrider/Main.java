@@ -1,5 +1,6 @@
 package org.bolabaden.outrider;
 
+import org.bolabaden.outrider.support.tls.PemFiles;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.Arguments;
 import org.bolabaden.outrider.cli.CommandLineInterface;
@@ -14,6 +15,7 @@ public final class Main {
     /** Runs one command and exits with its exit code. Without a command, it runs the sidecar. */
     public static void main(String... args) {
         JdkNameCache.switchOff(MachineName.read().value());
+        PemFiles.skipKeyDerivation();
         System.exit(CommandLineInterface.execute(Arguments.asTyped(args)));
     }
 }

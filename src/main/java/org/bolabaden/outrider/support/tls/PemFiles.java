@@ -42,6 +42,14 @@ public final class PemFiles {
 
     private PemFiles() {}
 
+    /**
+     * Spares the key stores their key derivation. They exist only in memory, so it protects nothing, and Vert.x builds several for each
+     * connection with a client certificate. On a busy host that took longer than the connection's time limit.
+     */
+    public static void skipKeyDerivation() {
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+    }
+
     /** A file's metadata, which stays equal as long as the file is unchanged. */
     public record Stamp(FileTime modified, long size, Object key) {}
 
