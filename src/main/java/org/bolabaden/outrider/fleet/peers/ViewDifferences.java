@@ -193,8 +193,8 @@ public record ViewDifferences(Map<Topic, Since> open) {
 
     private static String view(Verdicts topic) {
         return topic.downThere()
-                ? topic.peer() + " sees backends on " + topic.on() + " down that are up from here"
-                : topic.peer() + " sees backends on " + topic.on() + " up that are down from here";
+                ? topic.peer() + " sees backends on " + topic.on() + " as down, but this node sees them as up"
+                : topic.peer() + " sees backends on " + topic.on() + " as up, but this node sees them as down";
     }
 
     private static Event over(Topic topic, Duration lasted) {

@@ -56,7 +56,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
 
     private static String lowerRank(Router catchAll) {
         if (catchAll.isOwn()) {
-            return "That router forwards another node's host pattern. Give that container's router 'priority: 10'.";
+            return "That router forwards another node's host pattern. On that node, give the router with the pattern 'priority: 10', so that it ranks below this one.";
         }
         return catchAll.priority() > 1
                 ? "Give that router 'priority: 1', or narrow its rule."

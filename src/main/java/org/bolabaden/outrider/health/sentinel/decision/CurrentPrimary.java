@@ -29,7 +29,7 @@ public record CurrentPrimary(
         Map<Endpoint, Epoch> stale) {
     /** The state before any primary is known. */
     public static final CurrentPrimary NONE = new CurrentPrimary(
-            Optional.empty(), Epoch.ZERO, Instant.EPOCH, false, "no sentinel has responded yet", Map.of());
+            Optional.empty(), Epoch.ZERO, Instant.EPOCH, false, "no Sentinel has responded yet", Map.of());
 
     public CurrentPrimary {
         stale = Map.copyOf(stale);

@@ -49,7 +49,7 @@ public record MasterTracker(
                 followed,
                 standing,
                 SentinelReports.none(followed, now),
-                new FailoverDecision.Keep("no sentinel has responded yet"),
+                new FailoverDecision.Keep("no Sentinel has responded yet"),
                 now,
                 false,
                 PartitionDetector.begin(now),
