@@ -268,7 +268,7 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- For what the native executable alone does: LinkedCalls, ExecutablePages, YoungHeap. -->
+      <!-- For what the native executable alone does: NativeSystemCalls, ExecutablePages, YoungHeap. -->
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider;
 
-import org.bolabaden.outrider.support.tls.PemFiles;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.Arguments;
 import org.bolabaden.outrider.cli.CommandLineInterface;
 import org.bolabaden.outrider.config.registry.MachineName;
 import org.bolabaden.outrider.support.names.JdkNameCache;
+import org.bolabaden.outrider.support.tls.PemFiles;
 
 /** The entry point of the program. */
 @QuarkusMain

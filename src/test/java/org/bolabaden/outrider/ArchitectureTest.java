@@ -33,8 +33,8 @@ import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.ServerRule;
 import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.report.verdict.VisitorSteps;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Nested;
@@ -164,7 +164,7 @@ class ArchitectureTest {
                 .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isTo(WRITING)))
                 .map(JavaClass::getSimpleName);
 
-        assertThat(writers).containsOnly("HeldCertificates", "OrderFiles", "UpgradeDetector");
+        assertThat(writers).containsOnly("CertificateStore", "OrderFiles", "UpgradeDetector");
     }
 
     @Test
@@ -196,7 +196,7 @@ class ArchitectureTest {
                         .getFullName()
                         .matches(".*[.](report[.]stages|java[.]util[.]concurrent|EdgeBudget|LatestPlan)[.].*");
 
-        assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(VisitorSteps.class).getCodeUnits().stream())
+        assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(RequestPathTracer.class).getCodeUnits().stream())
                         .flatMap(start -> CallGraph.chains(start, live.or(isTo(EFFECTS))).stream()))
                 .isEmpty();
         assertThat(verdict.getAccessesToSelf())

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.command.FirstSteps;
+import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.terminal.CommandOutput;
 import org.bolabaden.outrider.cli.terminal.ControlCodes;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -30,7 +30,7 @@ public final class CommandLineInterface {
         Help.colour(line, codes);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             String message = lacksConfiguration(failure, root)
-                    ? "outrider: " + FirstSteps.text(root.config())
+                    ? "outrider: " + GettingStartedHint.text(root.config())
                     : message(failure);
             command.getErr().println(message);
             if (wantsJson(parsed)) {

@@ -17,7 +17,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
             StageContext context,
             ConfigurationStages configuration,
             Optional<HaproxyStage> haproxy,
-            LaterStages later) {
+            LateBoundStages later) {
         PeerStage peers = configuration.peers();
         AuthorityClock authorityClock = new AuthorityClock(context.clock());
         CertificateStage shared = new CertificateStage(

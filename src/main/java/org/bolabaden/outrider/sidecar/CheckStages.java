@@ -25,7 +25,7 @@ import org.bolabaden.outrider.health.standby.StandbyWatch;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.WitnessChecker;
-import org.bolabaden.outrider.report.traffic.OwnChecks;
+import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
 /** The stages that check backends and judge their health. */
 record CheckStages(
@@ -36,13 +36,13 @@ record CheckStages(
         RecentChecks recent,
         WitnessChecker witnesses,
         CheckSharingStage sharing,
-        OwnChecks counts,
+        HealthCheckCounter counts,
         ReplicaWatch replicas,
         StandbyWatch standbys,
         FollowedChecks followed,
         FallGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
-    private record Results(ProbeListener health, RecentChecks recent, OwnChecks counts, ReplicaWatch replicas)
+    private record Results(ProbeListener health, RecentChecks recent, HealthCheckCounter counts, ReplicaWatch replicas)
             implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
@@ -58,12 +58,12 @@ record CheckStages(
         }
     }
 
-    static CheckStages of(StageContext context, ConfigurationStages configuration, LaterStages later) {
+    static CheckStages of(StageContext context, ConfigurationStages configuration, LateBoundStages later) {
         NodeSettings settings = context.settings();
         WitnessChecker witnesses =
                 new WitnessChecker(context.events(), configuration::running, later::health, later::engine);
-        OwnChecks counts =
-                new OwnChecks(configuration::services, configuration.peers().checkNotices());
+        HealthCheckCounter counts = new HealthCheckCounter(
+                configuration::services, configuration.peers().checkNotices());
         HealthTracker health = new HealthTracker(
                 Judgement.of(settings.healthChecks()),
                 context.clock(),

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
-import org.bolabaden.outrider.config.distribution.editions.FleetGuard;
-import org.bolabaden.outrider.config.distribution.editions.Replica;
+import org.bolabaden.outrider.config.distribution.editions.HarmfulEditGuard;
+import org.bolabaden.outrider.config.distribution.editions.RegistryReplica;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.PeerContact;
+import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.fleet.routing.CheckedCopies;
 import org.bolabaden.outrider.fleet.routing.LastDiscovered;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
  */
 record ConfigurationStages(
         DistributionStage distribution,
-        Replica replica,
+        RegistryReplica replica,
         RegistryStage registry,
         HaproxySource haproxy,
         PeerStage peers,
@@ -46,7 +46,8 @@ record ConfigurationStages(
      *
      * @param read the registry, if the command line has read it already
      */
-    static ConfigurationStages of(StageContext context, Launch launch, Optional<LoadedRegistry> read, LaterStages later)
+    static ConfigurationStages of(
+            StageContext context, Launch launch, Optional<LoadedRegistry> read, LateBoundStages later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
@@ -55,8 +56,8 @@ record ConfigurationStages(
         RegistryHistory history = new RegistryHistory(launch.files, state, events);
         PeerStage peers = new PeerStage(
                 context.vertx(), context.settings(), later.peerInputs(), later.peerFollowers(), events, clock);
-        Replica replica = new Replica(launch.files, state);
-        ChangeGuard guard = new FleetGuard(replica, distribution::isByPeers, peers.membership()::known);
+        RegistryReplica replica = new RegistryReplica(launch.files, state);
+        ChangeGuard guard = new HarmfulEditGuard(replica, distribution::isByPeers, peers.membership()::known);
         RegistryStage registry = distribution.explaining(() -> new RegistryStage(
                 launch.files,
                 history,
@@ -76,7 +77,7 @@ record ConfigurationStages(
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(
                 haproxy::running,
                 peers::facts,
-                () -> PeerContact.of(peers.fleet()),
+                () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
                 decided -> CheckedCopies.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,

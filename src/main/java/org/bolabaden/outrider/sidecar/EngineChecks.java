@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
-import org.bolabaden.outrider.report.traffic.OwnChecks;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
 /** Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has a budget. */
-record EngineChecks(Supplier<ProbeEngine> engine, OwnChecks counts) implements ExtraChecks {
+record EngineChecks(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements OnDemandChecks {
     @Override
     public boolean soon(Backend backend) {
         boolean written = isWritten(backend);

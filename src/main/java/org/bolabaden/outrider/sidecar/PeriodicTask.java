@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.RetriedWrite;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.process.ExecutablePages;
 
 /** A periodic background task, run on a worker thread that may wait for a disk. */
@@ -52,7 +52,7 @@ final class PeriodicTask implements Stage {
     @Override
     public void start() {
         timer = Optional.of(vertx.setPeriodic(
-                Cadence.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
+                AlignedTicks.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
                 pace.toMillis(),
                 tick -> workIfNeeded()));
     }

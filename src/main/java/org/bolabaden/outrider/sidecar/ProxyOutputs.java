@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.apply.haproxy.traffic.CountedReload;
+import org.bolabaden.outrider.apply.haproxy.traffic.CounterSavingReload;
 import org.bolabaden.outrider.apply.proxyfiles.AuthScript;
 import org.bolabaden.outrider.apply.proxyfiles.HaproxyCertificateDirectory;
 import org.bolabaden.outrider.apply.render.Outputs;
@@ -87,7 +87,7 @@ public final class ProxyOutputs {
                 Map.of(
                         Proxy.HAPROXY,
                         stage.isPresent()
-                                ? new CountedReload(reload, stage.get().requests())
+                                ? new CounterSavingReload(reload, stage.get().requests())
                                 : reload),
                 commands,
                 lateVerdict,

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
-import org.bolabaden.outrider.config.distribution.editions.EditionStage;
+import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
@@ -59,7 +59,7 @@ import org.bolabaden.outrider.report.notify.send.Notifications;
 import org.bolabaden.outrider.report.notify.send.PeerLink;
 import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.stages.FailingParts;
+import org.bolabaden.outrider.report.stages.FailingComponents;
 import org.bolabaden.outrider.report.stages.OperatorActions;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.stages.TraefikSessions;
@@ -112,14 +112,14 @@ class SidecarWiring {
                 node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters), published, planned::plan);
         notifications.follow(settings.receivers());
         running = new RunningStages(this::stages, notifications);
-        running.addAll(List.of(new FailingParts(events, running::heartbeats)));
+        running.addAll(List.of(new FailingComponents(events, running::heartbeats)));
         Optional<OtlpExport> otlp =
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
         boolean upgraded = UpgradeDetector.ranHere(settings.stateDir());
 
         RestoredNames.keepWanted(settings.node(), settings.stateDir(), events, clock.instant());
         StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
-        LaterStages later = new LaterStages(this::stages, this::checks, running);
+        LateBoundStages later = new LateBoundStages(this::stages, this::checks, running);
         ConfigurationStages configuration = ConfigurationStages.of(context, launch, read, later);
         PlannerThread planner = new PlannerThread(this::plan, events);
 
@@ -198,9 +198,9 @@ class SidecarWiring {
         running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
     }
 
-    private EditionStage editions(
+    private RegistryReplicationStage editions(
             StageContext context, ConfigurationDirectory files, ConfigurationStages configuration) {
-        return new EditionStage(
+        return new RegistryReplicationStage(
                 files,
                 configuration.replica(),
                 configuration.registry(),

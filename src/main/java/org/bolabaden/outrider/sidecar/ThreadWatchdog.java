@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bolabaden.outrider.report.stages.Stages;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.Worker;
@@ -107,7 +107,7 @@ final class ThreadWatchdog implements AutoCloseable {
         reportChanges(now);
         stuck = Map.copyOf(now);
         boolean calm = found.isEmpty() && loops.stream().noneMatch(loop -> loop.late);
-        return Cadence.pause(calm ? PACE.multipliedBy(2) : PACE);
+        return AlignedTicks.pause(calm ? PACE.multipliedBy(2) : PACE);
     }
 
     private void reportChanges(Map<String, String> now) {

@@ -138,7 +138,8 @@ class FleetIT {
         JsonNode here = sidecar(1)
                 .awaitEvent(
                         "peers_disagree", event -> event.path("reason").asText().contains("node2 sees backends on"));
-        assertThat(here.path("reason").asText()).contains("on node3 as down, but this node sees them as up: site/10.99.0.13:8080");
+        assertThat(here.path("reason").asText())
+                .contains("on node3 as down, but this node sees them as up: site/10.99.0.13:8080");
         sidecar(2)
                 .awaitEvent(
                         "peers_disagree",

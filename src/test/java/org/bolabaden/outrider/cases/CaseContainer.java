@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * A container of a case, as Docker and Traefik list it.
@@ -22,7 +22,7 @@ record CaseContainer(NodeName node, String name, Map<String, String> labels, Lis
     // Labels may spell a key in any case. Traefik's API has one spelling, and lists where a label has commas.
     private static final List<String> LISTS = List.of("entryPoints", "middlewares");
 
-    static CaseContainer of(String place, KeyTree definition) {
+    static CaseContainer of(String place, TraefikConfigTree definition) {
         String[] names = place.split("/", 2);
         Map<String, String> labels = new TreeMap<>();
         definition.at("labels").node().forEachEntry((key, value) -> labels.put(key, value.asText()));
@@ -69,11 +69,13 @@ record CaseContainer(NodeName node, String name, Map<String, String> labels, Lis
     }
 
     private void addTo(ApiAdapter.Lists lists, String protocol, String address) {
-        KeyTree tree = LabelAdapter.tree(labels).at(protocol);
+        TraefikConfigTree tree = LabelAdapter.tree(labels).at(protocol);
         tree.at("middlewares")
                 .node()
                 .forEachEntry((key, value) -> lists.middlewares().add(named(key, value)));
-        tree.at("routers").node().forEachEntry((key, value) -> lists.routers().add(router(key, new KeyTree(value))));
+        tree.at("routers")
+                .node()
+                .forEachEntry((key, value) -> lists.routers().add(router(key, new TraefikConfigTree(value))));
         if (tree.at("routers").exists()) {
             ObjectNode service = named(name, JsonNodeFactory.instance.objectNode());
             boolean http = protocol.equals("http");
@@ -84,7 +86,7 @@ record CaseContainer(NodeName node, String name, Map<String, String> labels, Lis
         }
     }
 
-    private JsonNode router(String key, KeyTree written) {
+    private JsonNode router(String key, TraefikConfigTree written) {
         ObjectNode router = named(key, written.node()).put("service", name);
         for (String list : LISTS) {
             router.remove(list.toLowerCase(Locale.ROOT));

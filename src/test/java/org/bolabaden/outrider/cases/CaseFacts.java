@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -35,7 +35,7 @@ final class CaseFacts {
     private final Map<String, CaseContainer> containers = new LinkedHashMap<>();
     private final Map<String, FailureReason> failingChecks = new HashMap<>();
 
-    void take(String kind, KeyTree value, Instant now) {
+    void take(String kind, TraefikConfigTree value, Instant now) {
         switch (kind) {
             case "started" ->
                 value.keys().forEach(place -> containers.put(place, CaseContainer.of(place, value.at(place))));

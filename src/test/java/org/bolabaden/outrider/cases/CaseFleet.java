@@ -15,8 +15,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Plays the steps of a case on all its nodes, and collects what node1 then writes and says. */
 final class CaseFleet {
@@ -42,7 +42,7 @@ final class CaseFleet {
     /** Returns the texts of the files that belong into {@code expected}, by their names. */
     Map<String, String> play() throws IOException, TemplateException {
         for (JsonNode step : folder.list("facts.yaml")) {
-            step.forEachEntry((kind, value) -> facts.take(kind, new KeyTree(value), now));
+            step.forEachEntry((kind, value) -> facts.take(kind, new TraefikConfigTree(value), now));
             for (int round = 0; round < ROUNDS_OF_A_STEP; round++) {
                 playRound();
             }

@@ -17,13 +17,13 @@ import org.bolabaden.outrider.apply.traefik.SimulatedTraefikBeside;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
@@ -74,7 +74,7 @@ final class CaseNode {
         RoutingMemory blank = RoutingMemory.of(
                 SavedRouting.NONE,
                 files,
-                new NodeMark("%032x".formatted(name.value().hashCode())),
+                new HopSecret("%032x".formatted(name.value().hashCode())),
                 now);
         this.routing = SimulatedDecisions.undecided(files, blank);
     }
@@ -113,7 +113,7 @@ final class CaseNode {
         ArrayNode listed = JsonNodeFactory.instance.arrayNode();
         facts.containersOn(name).forEach(container -> listed.add(container.inDocker()));
         return new FleetFacts.OwnNode(
-                Optional.of(TraefikReading.of(
+                Optional.of(TraefikPollResult.of(
                         ++readings, traefik(), VERSION, TraefikPoller.edge(files), files.settings(), () -> false)),
                 Optional.of(SimulatedDocker.listed(listed)),
                 FREE_PORTS,

@@ -23,12 +23,12 @@ import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
 import org.bolabaden.outrider.report.verdict.EdgeEvidence;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Findings;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
 import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 
 /** Gathers a node's state at the end of a case, and prints the product's verdict on it. */
@@ -97,11 +97,11 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                                                 .alive()));
     }
 
-    private Facts.OfNode contact(NodeName name) {
+    private VerdictInput.OfNode contact(NodeName name) {
         boolean dead = facts.dead.containsKey(name);
-        return new Facts.OfNode(
+        return new VerdictInput.OfNode(
                 name.value(),
-                dead ? Facts.Contact.SILENT : Facts.Contact.ANSWERS,
+                dead ? VerdictInput.Contact.SILENT : VerdictInput.Contact.ANSWERS,
                 facts.dead.getOrDefault(name, now),
                 dead ? "no connection" : "",
                 Map.of(),
@@ -112,9 +112,10 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
         if (node.routing().discovered().isEmpty()) {
             return Findings.NONE;
         }
-        List<Facts.OfName> labels = fleet.stream()
+        List<VerdictInput.OfName> labels = fleet.stream()
                 .flatMap(owner -> SimulatedDecisions.labelFaults(owner.routing()).stream()
-                        .map(fault -> new Facts.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
+                        .map(fault ->
+                                new VerdictInput.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
                 .toList();
         return new Findings(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class BesideFilesTest {
     @TempDir
     Path directory;
 
-    private static KeyTree read(Path file) throws IOException {
+    private static TraefikConfigTree read(Path file) throws IOException {
         return FileAdapter.yaml(Files.readString(file));
     }
 
@@ -49,11 +49,12 @@ class BesideFilesTest {
                 "--set=DOCKER_ADDRESS=172.17.0.1");
 
         assertThat(ended.exit()).as(ended.said()).isZero();
-        KeyTree file = read(etc.resolve("beside/compose.yaml"));
-        KeyTree bundle = read(Path.of("helm-free-deploy/compose.yaml")).at("services");
+        TraefikConfigTree file = read(etc.resolve("beside/compose.yaml"));
+        TraefikConfigTree bundle =
+                read(Path.of("helm-free-deploy/compose.yaml")).at("services");
         assertThat(file.beyond("x-outrider")).containsExactly("services");
         for (String name : List.of("outrider", "haproxy", "docker-filter")) {
-            KeyTree service = file.at("services", name.equals("outrider") ? name : "outrider-" + name);
+            TraefikConfigTree service = file.at("services", name.equals("outrider") ? name : "outrider-" + name);
             assertThat(service.at("labels", "traefik.enable").text()).isEqualTo("false");
             for (String key : List.of("image", "command", "network_mode", "read_only", "cap_drop", "ulimits")) {
                 assertThat(service.at(key).node())
@@ -61,12 +62,12 @@ class BesideFilesTest {
                         .isEqualTo(bundle.at(name, key).node());
             }
         }
-        KeyTree outrider = file.at("services", "outrider");
+        TraefikConfigTree outrider = file.at("services", "outrider");
         assertThat(outrider.at("user").text()).isEqualTo("65532:1234");
         assertThat(outrider.at("volumes").items().getLast().at("source").text())
                 .isEqualTo("/srv/my \"$$tack\" & co/tls.yml");
 
-        KeyTree watcher = read(etc.resolve("watcher.yaml"));
+        TraefikConfigTree watcher = read(etc.resolve("watcher.yaml"));
         assertThat(watcher.at("traefik").node())
                 .hasToString("{\"https_entrypoint\":\"https\",\"cert_resolver\":\"le\"}");
         assertThat(watcher.at("discovery", "edge").text()).isEqualTo("https://10.8.0.1:8443");

@@ -25,10 +25,10 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.Event.Level;
@@ -58,7 +58,7 @@ class HealthEventReporterTest {
                                     .reason("seen")),
             new NobodyElsewhere(),
             CheckPacing.CLOSE,
-            ExtraChecks.NONE);
+            OnDemandChecks.NONE);
     private final HealthEventReporter reports =
             new HealthEventReporter(events::add, () -> registry, () -> Drains.NONE, Set::of, board, () -> now);
 

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.FleetMarks;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -52,7 +52,7 @@ class SpilloverPoolTest {
                 List.of(),
                 List.of());
         Forwarding forwarding = new Forwarding(
-                        Optional.of(hop), List.of(), List.of(), "", EntryPoints.UNKNOWN, FleetMarks.NONE)
+                        Optional.of(hop), List.of(), List.of(), "", EntryPoints.UNKNOWN, HopSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
         assertThat(SpilloverPool.of(plan, forwarding).flatMap(pool -> pool.servers().stream()))

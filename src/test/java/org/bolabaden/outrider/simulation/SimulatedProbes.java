@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Isolation;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
 import org.bolabaden.outrider.health.verdicts.ReachabilityEvidence;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.health.verdicts.Witnesses;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -121,12 +121,12 @@ final class SimulatedProbes implements ReachabilityCheck {
     }
 
     @Override
-    public void isolated(Isolation isolation) {
+    public void isolated(SuspectedPartition isolation) {
         machine.emit(Event.error("isolated").reason(isolation.reason()));
     }
 
     @Override
-    public void ended(Isolation isolation, String why) {
+    public void ended(SuspectedPartition isolation, String why) {
         machine.emit(Event.info("isolation_ended").reason(why));
     }
 }

@@ -24,8 +24,8 @@ import org.bolabaden.outrider.apply.render.Outputs;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
+import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikBeside;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -47,11 +47,11 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthEvents;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.FleetPart;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.Plan;
@@ -120,7 +120,7 @@ public final class SimulatedSidecar {
                 this::changed,
                 probes,
                 CheckPacing.CLOSE,
-                ExtraChecks.NONE);
+                OnDemandChecks.NONE);
         peers = new SimulatedPeers(machine, settings.stateDir(), this::planSoon);
         drains = new DrainStage(settings.stateDir(), settings.node(), () -> peers, machine, machine.clock());
         reports = new HealthEventReporter(
@@ -326,7 +326,7 @@ public final class SimulatedSidecar {
         OutputStage.Wanted now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
-                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), TraefikBeside.NOBODY),
+                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), LocalTraefikModel.NOBODY),
                 Outputs.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();
@@ -379,7 +379,7 @@ public final class SimulatedSidecar {
                 "simulated",
                 running.registry(),
                 running.at(),
-                board.isolation().map(Isolation::reason),
+                board.isolation().map(SuspectedPartition::reason),
                 board.summary(running.registry()),
                 drains.own(),
                 Map.of(),

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.verdicts.CheckInterval;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
@@ -110,7 +110,7 @@ public class HotPath {
                 random::nextDouble,
                 change -> {},
                 new NobodyElsewhere(),
-                CheckPacing.CLOSE,ExtraChecks.NONE);
+                CheckPacing.CLOSE,OnDemandChecks.NONE);
         board.replace(List.of(backend));
         passed = new ProbeResult(
                 Instant.now(),

@@ -32,9 +32,9 @@ final class CertificateChoice {
     static boolean isServed(CertificateFacts certificate, Collection<CertificateFacts> held, Instant now) {
         List<String> names = certificate.names().names();
         Stream<CertificateFacts> better = held.stream()
-                .filter(other ->
-                        NewestValid.isValid(other, now) && NewestValid.at(now).compare(other, certificate) > 0);
-        return NewestValid.isValid(certificate, now)
+                .filter(other -> CertificateRanking.isValid(other, now)
+                        && CertificateRanking.at(now).compare(other, certificate) > 0);
+        return CertificateRanking.isValid(certificate, now)
                 ? better.noneMatch(other -> other.names().names().containsAll(names))
                 : better.noneMatch(other -> names.stream().anyMatch(other.names()::covers)
                         || other.names().names().stream().anyMatch(certificate.names()::covers));

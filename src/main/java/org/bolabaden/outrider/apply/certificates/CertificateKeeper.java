@@ -29,7 +29,7 @@ final class CertificateKeeper implements AutoCloseable {
     private static final Duration LONGEST_TURN = Duration.ofHours(1);
 
     private final Surroundings context;
-    private final HeldCertificates held;
+    private final CertificateStore held;
     private final Optional<ImportDirectory> imports;
     private final PeerFetches fetches;
     private final ProxyDelivery delivery;
@@ -54,7 +54,7 @@ final class CertificateKeeper implements AutoCloseable {
             InstantSource clock) {}
 
     /** Creates the keeper and starts its thread. */
-    CertificateKeeper(NodeSettings settings, HeldCertificates held, Surroundings context) {
+    CertificateKeeper(NodeSettings settings, CertificateStore held, Surroundings context) {
         this.context = context;
         this.held = held;
         this.imports = settings.certificates()

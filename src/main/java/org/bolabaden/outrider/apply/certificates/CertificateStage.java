@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
@@ -38,7 +38,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     private volatile String orders = CertificateReport.NO_ORDERS;
     private Optional<NodeSettings> settings = Optional.empty();
 
-    private record Running(HeldCertificates held, CertificateKeeper keeper) {}
+    private record Running(CertificateStore held, CertificateKeeper keeper) {}
 
     /**
      * Creates the stage, which does nothing until it is configured.
@@ -82,15 +82,15 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
             context.faults().set(removeTraefikFile(now));
             return;
         }
-        HeldCertificates held = running.map(Running::held).orElseGet(() -> load(now));
+        CertificateStore held = running.map(Running::held).orElseGet(() -> load(now));
         running = Optional.of(new Running(held, new CertificateKeeper(now, held, context)));
     }
 
-    private HeldCertificates load(NodeSettings now) {
-        List<Path> delivered = Stream.of(CertificatePlaces.traefikFile(now), CertificatePlaces.haproxyDirectory(now))
+    private CertificateStore load(NodeSettings now) {
+        List<Path> delivered = Stream.of(CertificatePaths.traefikFile(now), CertificatePaths.haproxyDirectory(now))
                 .flatMap(Optional::stream)
                 .toList();
-        return new HeldCertificates(
+        return new CertificateStore(
                 now.stateDir(), delivered, context.events(), context.clock().instant());
     }
 
@@ -99,8 +99,8 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
      * after it has expired.
      */
     private List<CertificateFault> removeTraefikFile(NodeSettings now) {
-        Optional<Path> rendered = CertificatePlaces.traefikOutput(now)
-                .filter(output -> Files.exists(CertificatePlaces.traefikFileBeside(output)));
+        Optional<Path> rendered = CertificatePaths.traefikOutput(now)
+                .filter(output -> Files.exists(CertificatePaths.traefikFileBeside(output)));
         try {
             if (rendered.isPresent()) {
                 context.files().removeForTraefik(rendered.get());
@@ -108,7 +108,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
             return List.of();
         } catch (IOException failed) {
             return List.of(new CertificateFault(
-                    CertificatePlaces.TRAEFIK_FILE,
+                    CertificatePaths.TRAEFIK_FILE,
                     "Traefik keeps certificates that are no longer renewed",
                     FileErrors.words(failed),
                     "Remove the file."));

@@ -57,7 +57,7 @@ final class ImportDirectory {
         }
         seen = Optional.of(files);
         early = found.entrySet().stream()
-                .filter(one -> one.getKey().facts().notBefore().isAfter(now.plus(NewestValid.CLOCK_SLACK)))
+                .filter(one -> one.getKey().facts().notBefore().isAfter(now.plus(CertificateRanking.CLOCK_SLACK)))
                 .map(one -> new CertificateFault(
                         one.getValue().toString(),
                         one.getValue() + " is not imported yet",
@@ -95,7 +95,7 @@ final class ImportDirectory {
         pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
         refused.keySet().removeIf(this::isUnpacked);
         refused.putAll(pairs.refused());
-        ImportGaps gaps = new ImportGaps(directory, texts, pairs);
+        IncompleteImports gaps = new IncompleteImports(directory, texts, pairs);
         gaps.lonelyKeys(refused.keySet())
                 .forEach(file ->
                         refused.put(file, "no certificate in the directory belongs to its key; add the certificate"));

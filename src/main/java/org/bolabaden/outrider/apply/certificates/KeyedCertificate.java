@@ -31,7 +31,7 @@ public final class KeyedCertificate {
     }
 
     /**
-     * Validates the names, the chain and the key. {@link NewestValid} judges the dates.
+     * Validates the names, the chain and the key. {@link CertificateRanking} judges the dates.
      *
      * @param chain the server's certificate, then each issuer
      */

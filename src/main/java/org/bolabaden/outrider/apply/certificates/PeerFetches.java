@@ -33,14 +33,14 @@ final class PeerFetches {
     private static final int FAILURES_TO_REPORT = 3;
 
     private final CertificatePeers peers;
-    private final HeldCertificates held;
+    private final CertificateStore held;
     private final Map<Offer, Failed> failed = new HashMap<>();
 
     private record Offer(NodeName peer, CertificateFacts certificate) {}
 
     private record Failed(int times, Deadline retry, String why) {}
 
-    PeerFetches(CertificatePeers peers, HeldCertificates held) {
+    PeerFetches(CertificatePeers peers, CertificateStore held) {
         this.peers = peers;
         this.held = held;
     }
@@ -71,7 +71,7 @@ final class PeerFetches {
                         .filter(one -> held.wants(one, now) && worthKeeping.test(one))
                         .map(one -> new Offer(peer.node(), one)))
                 .sorted(Comparator.comparing(
-                        Offer::certificate, NewestValid.at(now).reversed()))
+                        Offer::certificate, CertificateRanking.at(now).reversed()))
                 .toList();
     }
 

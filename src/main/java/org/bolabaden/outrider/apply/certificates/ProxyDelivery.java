@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.FileErrors;
@@ -44,12 +44,12 @@ final class ProxyDelivery {
      */
     ProxyDelivery(NodeSettings settings, ProxyFiles files, Supplier<Optional<Long>> worker) {
         this.files = files;
-        this.traefikOutput = CertificatePlaces.traefikOutput(settings);
+        this.traefikOutput = CertificatePaths.traefikOutput(settings);
         this.traefikPort = settings.discovery()
                 .flatMap(DiscoverySettings::edge)
                 .map(edge -> Endpoint.of(edge).port())
                 .orElse(HTTPS);
-        this.haproxy = CertificatePlaces.haproxyDirectory(settings);
+        this.haproxy = CertificatePaths.haproxyDirectory(settings);
         this.socket = settings.haproxy().socket().map(RuntimeSocket::new);
         this.worker = worker;
     }
@@ -61,7 +61,7 @@ final class ProxyDelivery {
             traefikOutput
                     .flatMap(rendered -> write(
                             "Traefik",
-                            CertificatePlaces.traefikFileBeside(rendered),
+                            CertificatePaths.traefikFileBeside(rendered),
                             () -> files.keepForTraefik(
                                     rendered, CertificateText.forProxies(certificates), traefikPort)))
                     .ifPresent(faults::add);

@@ -33,7 +33,7 @@ public record DnsStatus(
      *     is unknown
      * @param observed all records of the set
      */
-    public record OfSet(SetPlan plan, Optional<InetAddress> wanted, List<ZoneRecord> observed) {
+    public record OfSet(RecordSetPlan plan, Optional<InetAddress> wanted, List<ZoneRecord> observed) {
         public OfSet {
             observed = List.copyOf(observed);
         }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import org.bolabaden.outrider.apply.dns.Change.Purpose;
-import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 
 /**
  * Plans a zone in which a record has this node's name in its mark, and an address that this process has never had. That
@@ -54,7 +54,7 @@ public final class DuplicateNodeNames {
      *
      * @param wait how long a running machine may take to read the zone
      */
-    public synchronized List<SetPlan> plan(
+    public synchronized List<RecordSetPlan> plan(
             DesiredRecords wanted, List<ZoneRecord> observed, Instant now, Duration wait) {
         wanted.wishes().values().forEach(wish -> wish.knownAddress().ifPresent(this::remember));
         Map<String, OwnerCheck> known = new HashMap<>();
@@ -69,7 +69,7 @@ public final class DuplicateNodeNames {
         List<ZoneRecord> certain = observed.stream()
                 .filter(record -> !known.containsKey(record.toString()))
                 .toList();
-        List<SetPlan> plans = ZonePlanner.plan(wanted, certain, observed);
+        List<RecordSetPlan> plans = ZonePlanner.plan(wanted, certain, observed);
         return plans.stream()
                 .map(plan -> mayAsk(plan, certain, wanted) ? asking(plan, observed, now, wait) : plan)
                 .toList();
@@ -86,7 +86,7 @@ public final class DuplicateNodeNames {
      * Returns true if a DNS record with this node's name but another address may be tested, and so perhaps deleted.
      * This node's own record must be correct and some record must stay, so that the name never ends up empty.
      */
-    private static boolean mayAsk(SetPlan plan, List<ZoneRecord> certain, DesiredRecords wanted) {
+    private static boolean mayAsk(RecordSetPlan plan, List<ZoneRecord> certain, DesiredRecords wanted) {
         return plan.standing().isRight()
                 && certain.stream()
                         .anyMatch(record -> record.key().equals(plan.key())
@@ -101,8 +101,8 @@ public final class DuplicateNodeNames {
      * Plans the next step for DNS records that are marked with this node's name but have another address. With several
      * such records, it prefers a step that changes the zone, then one that reports a second running machine.
      */
-    private SetPlan asking(SetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
-        List<SetPlan> steps = observed.stream()
+    private RecordSetPlan asking(RecordSetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
+        List<RecordSetPlan> steps = observed.stream()
                 .filter(record -> record.key().equals(plan.key()))
                 .flatMap(record -> Optional.ofNullable(questions.get(record.toString()))
                         .map(question -> step(record, question, now, wait))
@@ -118,13 +118,13 @@ public final class DuplicateNodeNames {
                 .orElse(plan);
     }
 
-    private static SetPlan step(ZoneRecord record, OwnerCheck question, Instant now, Duration wait) {
+    private static RecordSetPlan step(ZoneRecord record, OwnerCheck question, Instant now, Duration wait) {
         String address = record.address().getHostAddress();
         String name = record.mark().node().orElseThrow();
         String doubt = "the DNS record for " + address
                 + " is tagged with this node's name too, and will be removed unless another machine claims it";
         if (question.asked().filter(since -> !now.isBefore(since.plus(wait))).isPresent()) {
-            return SetPlan.changing(
+            return RecordSetPlan.changing(
                     record.key(),
                     List.of(new Change.Delete(
                             record, Purpose.TIDY, "no machine called " + name + " has that address any more")));
@@ -133,14 +133,14 @@ public final class DuplicateNodeNames {
                 .filter(last -> now.isBefore(last.plus(wait.multipliedBy(WAITS_BETWEEN_QUESTIONS))))
                 .isEmpty();
         if (question.asked().isEmpty() && due) {
-            return SetPlan.changing(
+            return RecordSetPlan.changing(
                     record.key(),
                     List.of(new Change.Update(
                             record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, doubt)));
         }
         return question.answered().isEmpty()
-                ? SetPlan.settled(record.key(), Standing.CHANGING, doubt)
-                : SetPlan.settled(
+                ? RecordSetPlan.settled(record.key(), Standing.CHANGING, doubt)
+                : RecordSetPlan.settled(
                         record.key(),
                         Standing.REFUSED,
                         "two machines are called " + name + ": the other one is at " + address

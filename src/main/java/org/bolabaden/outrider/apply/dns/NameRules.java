@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 
 /**
  * The rules that concern a whole name, with its records of both types. They overrule the plan of one record set.
@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
  * @param records all address records of the name
  */
 record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
-    static SetPlan applied(SetPlan plan, DesiredRecords wanted, List<ZoneRecord> observed) {
+    static RecordSetPlan applied(RecordSetPlan plan, DesiredRecords wanted, List<ZoneRecord> observed) {
         NameRules name = new NameRules(
                 wanted,
                 observed.stream()
@@ -39,8 +39,8 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
                 .equals(Optional.of(record.address()));
     }
 
-    private SetPlan leftAlone(RecordKey key) {
-        return SetPlan.settled(
+    private RecordSetPlan leftAlone(RecordKey key) {
+        return RecordSetPlan.settled(
                 key,
                 Standing.REFUSED,
                 "the name leads to " + unmarked()
@@ -49,11 +49,11 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
                         + " dns.adopt: true");
     }
 
-    private SetPlan withUnmarked(SetPlan plan) {
+    private RecordSetPlan withUnmarked(RecordSetPlan plan) {
         String others = unmarked();
         return others.isEmpty()
                 ? plan
-                : SetPlan.settled(
+                : RecordSetPlan.settled(
                         plan.key(),
                         plan.standing(),
                         plan.reason() + "; the name also leads to " + others + ", which no node has marked as its own");
@@ -67,13 +67,13 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
     }
 
     /** Reports records that differ in proxying, because one proxied record makes Cloudflare proxy all records of its name. */
-    private Optional<SetPlan> proxiedOtherwise(RecordKey key) {
+    private Optional<RecordSetPlan> proxiedOtherwise(RecordKey key) {
         boolean proxied = records.stream()
                 .anyMatch(record -> record.key().equals(key) && hasOwnAddress(record) && record.proxied());
         return records.stream()
                 .filter(record -> !record.mark().isOf(wanted.node()) && record.proxied() != proxied)
                 .findFirst()
-                .map(other -> SetPlan.settled(
+                .map(other -> RecordSetPlan.settled(
                         key,
                         Standing.REFUSED,
                         "this node's record is there, but that of "

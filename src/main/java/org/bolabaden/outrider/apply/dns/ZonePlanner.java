@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.dns.Change.Purpose;
-import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 
 /**
  * Plans a node's changes to a zone that it shares with other nodes, without a leader. The changes follow only from the
@@ -41,7 +41,7 @@ public final class ZonePlanner {
      *
      * @param observed all address records of these names, as they were read after this node's last change
      */
-    public static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
+    public static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
         return plan(wanted, observed, observed);
     }
 
@@ -50,9 +50,9 @@ public final class ZonePlanner {
      *
      * @param all includes the records that must not be changed now, whose settings still count
      */
-    static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed, List<ZoneRecord> all) {
+    static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed, List<ZoneRecord> all) {
         ZonePlanner planner = new ZonePlanner(wanted, all);
-        List<SetPlan> plans = new ArrayList<>();
+        List<RecordSetPlan> plans = new ArrayList<>();
         new TreeMap<>(wanted.wishes())
                 .forEach((key, wish) -> plans.add(planner.plan(
                         key,
@@ -64,15 +64,15 @@ public final class ZonePlanner {
         return plans.stream().map(plan -> NameRules.applied(plan, wanted, all)).toList();
     }
 
-    private SetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {
+    private RecordSetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {
         return switch (wish) {
             case DesiredRecord.Present present -> present(records.created(key, present.address()), set);
             case DesiredRecord.Withdrawn withdrawn -> withdrawn(key, withdrawn, set);
-            case DesiredRecord.Unknown unknown -> SetPlan.settled(key, Standing.UNKNOWN, unknown.reason());
+            case DesiredRecord.Unknown unknown -> RecordSetPlan.settled(key, Standing.UNKNOWN, unknown.reason());
         };
     }
 
-    private SetPlan present(ZoneRecord wish, List<ZoneRecord> set) {
+    private RecordSetPlan present(ZoneRecord wish, List<ZoneRecord> set) {
         List<ZoneRecord> own = set.stream().filter(this::isOwn).toList();
         Optional<ZoneRecord> right = own.stream()
                 .filter(record -> record.address().equals(wish.address()))
@@ -86,7 +86,7 @@ public final class ZonePlanner {
         if (taken.isPresent()) {
             return taken(wish, taken.get());
         }
-        return SetPlan.changing(
+        return RecordSetPlan.changing(
                 wish.key(),
                 List.of(
                         own.isEmpty()
@@ -98,16 +98,16 @@ public final class ZonePlanner {
      * Plans for a record that has this node's address but is not this node's. A record set can have each address only
      * once.
      */
-    private SetPlan taken(ZoneRecord wish, ZoneRecord other) {
+    private RecordSetPlan taken(ZoneRecord wish, ZoneRecord other) {
         if (other.mark().node().isPresent()) {
-            return SetPlan.settled(
+            return RecordSetPlan.settled(
                     wish.key(),
                     Standing.REFUSED,
                     "the record with this node's address " + wish.address().getHostAddress() + " belongs to node "
                             + other.mark().node().get() + "; remove it if that node is gone");
         }
         if (!wanted.adopt()) {
-            return SetPlan.settled(
+            return RecordSetPlan.settled(
                     wish.key(),
                     Standing.REFUSED,
                     "there is a record with this node's address "
@@ -117,27 +117,27 @@ public final class ZonePlanner {
         Change adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
         int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
         return excess > 0 && !other.mark().note().isEmpty()
-                ? SetPlan.settled(
+                ? RecordSetPlan.settled(
                         wish.key(),
                         Standing.REFUSED,
                         "the comment of the record with this node's address has no room for this node's tag; shorten it by "
                                 + excess + " characters")
-                : SetPlan.changing(wish.key(), List.of(adoption));
+                : RecordSetPlan.changing(wish.key(), List.of(adoption));
     }
 
-    private SetPlan kept(ZoneRecord wish, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
+    private RecordSetPlan kept(ZoneRecord wish, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
         if (!right.saysTheSame(records.corrected(right, wish.address()))) {
-            return SetPlan.changing(
+            return RecordSetPlan.changing(
                     wish.key(), List.of(become(right, wish, Purpose.CORRECT, "the TTL or the proxy setting differs")));
         }
         if (right.mark().leaving()) {
-            return SetPlan.changing(
+            return RecordSetPlan.changing(
                     wish.key(), List.of(become(right, wish, Purpose.STAY, "this node takes traffic again")));
         }
         List<Change> rest = besides(right, own, set);
         return rest.isEmpty()
-                ? SetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is there")
-                : SetPlan.changing(wish.key(), rest);
+                ? RecordSetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is there")
+                : RecordSetPlan.changing(wish.key(), rest);
     }
 
     /** Removes what is surplus beside this node's record that stays: its other records, and those of dead peers. */
@@ -163,11 +163,11 @@ public final class ZonePlanner {
                 : new Change.Update(record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE_PEER, why);
     }
 
-    private SetPlan withdrawn(RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> set) {
+    private RecordSetPlan withdrawn(RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> set) {
         List<ZoneRecord> own = set.stream().filter(this::isOwn).toList();
         if (own.isEmpty()) {
             return set.stream().allMatch(this::isDead) && wish.address().isPresent()
-                    ? SetPlan.changing(
+                    ? RecordSetPlan.changing(
                             key,
                             List.of(new Change.Create(
                                     records.created(key, wish.address().get()),
@@ -176,14 +176,14 @@ public final class ZonePlanner {
                                                     ? "there is no record here at all"
                                                     : "only dead nodes have a record here")
                                             + "; this node's is there although " + wish.reason())))
-                    : SetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
+                    : RecordSetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
         }
         List<ZoneRecord> others = set.stream().filter(record -> !isOwn(record)).toList();
         // The name would lose its proxy with its last proxied record.
         boolean guards = own.stream()
                 .anyMatch(record -> record.proxied() && record.mark().preserve());
         return others.stream().anyMatch(other -> stays(other) && (other.proxied() || !guards))
-                ? SetPlan.changing(
+                ? RecordSetPlan.changing(
                         key, own.stream().map(record -> leave(record, wish)).toList())
                 : remaining(key, wish, own, others);
     }
@@ -196,15 +196,15 @@ public final class ZonePlanner {
     }
 
     /** Plans a withdrawal when no other node's record stays. */
-    private SetPlan remaining(
+    private RecordSetPlan remaining(
             RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> own, List<ZoneRecord> others) {
         Optional<ZoneRecord> staying =
                 own.stream().filter(record -> !record.mark().leaving()).findFirst();
         if (staying.isPresent()) {
             List<Change> extras = besides(staying.get(), own, others);
             return extras.isEmpty()
-                    ? SetPlan.settled(key, Standing.LAST, last(others) + ", and stays although " + wish.reason())
-                    : SetPlan.changing(key, extras);
+                    ? RecordSetPlan.settled(key, Standing.LAST, last(others) + ", and stays although " + wish.reason())
+                    : RecordSetPlan.changing(key, extras);
         }
         Optional<String> first = others.stream()
                 .filter(Predicate.not(this::isDead))
@@ -212,13 +212,13 @@ public final class ZonePlanner {
                 .filter(node -> node.compareTo(wanted.node()) < 0)
                 .min(Comparator.naturalOrder());
         if (first.isPresent()) {
-            return SetPlan.settled(
+            return RecordSetPlan.settled(
                     key,
                     Standing.WAITING,
                     "all records here are about to go, and node " + first.get() + " is to stay; " + wish.reason());
         }
         ZoneRecord last = own.getFirst();
-        return SetPlan.changing(
+        return RecordSetPlan.changing(
                 key,
                 List.of(new Change.Update(
                         last,

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.files.FileErrors;
@@ -37,7 +37,7 @@ public final class HaproxyCertificateDirectory {
 
     private static Optional<String> prepare(Candidate candidate) {
         Path output = candidate.template().output().toAbsolutePath().normalize();
-        Path directory = output.resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
+        Path directory = output.resolveSibling(CertificatePaths.HAPROXY_DIRECTORY);
         String named = " crt " + Quoting.haproxy(directory.toString()) + " ";
         if (!candidate.text().contains(named)) {
             return Optional.empty();
@@ -49,7 +49,7 @@ public final class HaproxyCertificateDirectory {
             } else {
                 // lint and render --dry-run validate a copy. They create nothing outside its directory, and need no
                 // access to the keys.
-                Path standIn = candidate.file().resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
+                Path standIn = candidate.file().resolveSibling(CertificatePaths.HAPROXY_DIRECTORY);
                 make(standIn);
                 Files.writeString(
                         candidate.file(),

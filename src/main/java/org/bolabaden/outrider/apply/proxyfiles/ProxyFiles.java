@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
@@ -204,7 +204,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
 
     /** Removes Traefik's file of certificates. */
     public void removeForTraefik(Path rendered) throws IOException {
-        hand(() -> Files.deleteIfExists(CertificatePlaces.traefikFileBeside(rendered)));
+        hand(() -> Files.deleteIfExists(CertificatePaths.traefikFileBeside(rendered)));
     }
 
     /** Makes HAProxy's directory of certificates hold exactly these. */

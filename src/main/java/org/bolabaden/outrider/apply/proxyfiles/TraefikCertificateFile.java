@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.support.files.DraftDirectory;
 import org.bolabaden.outrider.support.process.SocketOwners;
 
@@ -28,7 +28,7 @@ final class TraefikCertificateFile {
      * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
     static void write(Path rendered, List<ProxyCertificate> certificates, int port) throws IOException {
-        Path file = CertificatePlaces.traefikFileBeside(rendered);
+        Path file = CertificatePaths.traefikFileBeside(rendered);
         if (certificates.isEmpty()) {
             // Delete the file: Traefik would refuse an empty list of certificates, and with it the whole directory.
             Files.deleteIfExists(file);

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.LoginFile;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.render.model.TraefikBeside;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
@@ -49,7 +49,7 @@ public final class OutputStage implements Stage, CauseSource {
     private final EventSink events;
     private final Preceding preceding;
     private final LongConsumer delivered;
-    private final TraefikBeside traefik;
+    private final LocalTraefikModel traefik;
     private final Worker worker;
     private final Object lock = new Object();
     private final Published<List<OutputStatus>> statuses = new Published<>(List.of());
@@ -133,7 +133,7 @@ public final class OutputStage implements Stage, CauseSource {
      * @param traefik the Traefik on this node, which also has routers from other sources
      */
     public OutputStage(
-            Outputs outputs, EventSink events, Preceding preceding, LongConsumer delivered, TraefikBeside traefik) {
+            Outputs outputs, EventSink events, Preceding preceding, LongConsumer delivered, LocalTraefikModel traefik) {
         this.preceding = preceding;
         this.traefik = traefik;
         this.outputs = outputs;

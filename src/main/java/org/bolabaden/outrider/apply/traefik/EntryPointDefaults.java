@@ -94,7 +94,7 @@ record EntryPointDefaults(
     }
 
     /** Returns a copy with the TLS settings that the entry points had when Traefik last answered. */
-    EntryPointDefaults remembering(TraefikMemory before) {
+    EntryPointDefaults remembering(SavedTraefikState before) {
         return new EntryPointDefaults(
                 before.tlsOptions(),
                 unknownKeys,

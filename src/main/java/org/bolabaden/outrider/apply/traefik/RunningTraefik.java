@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.TraefikBeside;
+import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.apply.traefik.RouterPlanner.Note;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Plans Outrider's routers beside those that the Traefik on this node has from elsewhere, by the snapshots of the {@link TraefikPoller}.
  * Rendering waits for Traefik only at the start.
  */
-public final class RunningTraefik implements TraefikBeside {
+public final class RunningTraefik implements LocalTraefikModel {
     // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
     // routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
@@ -66,7 +66,7 @@ public final class RunningTraefik implements TraefikBeside {
     private final Map<NodeSettings.Template, CatchAllCauses> catchAlls = new HashMap<>();
 
     // The next two fields are guarded by this object's lock.
-    private TraefikMemory memory;
+    private SavedTraefikState memory;
     private final FaultTracker<Note> reportedNotes = new FaultTracker<>();
     private final FaultTracker<String> heldServices = new FaultTracker<>();
 
@@ -89,7 +89,7 @@ public final class RunningTraefik implements TraefikBeside {
         this.keepsMemory = keepsMemory;
         this.disk = new StateWriter(
                 events, "after a restart, the Traefik routers that protect a service would not be known");
-        this.memory = TraefikMemory.read(settings.get().stateDir());
+        this.memory = SavedTraefikState.read(settings.get().stateDir());
     }
 
     /**
@@ -154,7 +154,7 @@ public final class RunningTraefik implements TraefikBeside {
                 now.oldRules().or(() -> memory().oldRules()).orElse(false));
     }
 
-    private synchronized TraefikMemory memory() {
+    private synchronized SavedTraefikState memory() {
         return memory;
     }
 
@@ -184,7 +184,7 @@ public final class RunningTraefik implements TraefikBeside {
         Decision decision = RouterPlanner.decide(services, input.settings().traefik(), known, memory.guards());
         planned = new Planned(input, decision);
         remember(
-                new TraefikMemory(
+                new SavedTraefikState(
                         known.version(),
                         known.oldRules(),
                         decision.remembered(),
@@ -207,7 +207,7 @@ public final class RunningTraefik implements TraefikBeside {
         return asked && !input.around().all() ? seen.remembering(memory) : seen;
     }
 
-    private void remember(TraefikMemory next, NodeSettings configured) {
+    private void remember(SavedTraefikState next, NodeSettings configured) {
         if (!keepsMemory || (next.equals(memory) && !disk.isBehind())) {
             return;
         }

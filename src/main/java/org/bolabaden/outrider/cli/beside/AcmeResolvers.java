@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Traefik's certificate resolvers. In a fleet the authority may ask any node, and each node needs certificates for the others' names. */
 final class AcmeResolvers {
@@ -15,8 +15,11 @@ final class AcmeResolvers {
      * order certificates for the host names of other nodes.
      */
     static Optional<String> check(
-            KeyTree settings, Map<String, EntryPoint> entryPoints, Optional<EntryPoint> secure, RequiredChanges lacks) {
-        KeyTree resolvers = settings.at("certificatesResolvers");
+            TraefikConfigTree settings,
+            Map<String, EntryPoint> entryPoints,
+            Optional<EntryPoint> secure,
+            RequiredChanges lacks) {
+        TraefikConfigTree resolvers = settings.at("certificatesResolvers");
         List<String> names = resolvers.keys().stream()
                 .filter(name -> resolvers.at(name, "acme").exists())
                 .toList();
@@ -36,7 +39,7 @@ final class AcmeResolvers {
     }
 
     private static void checkChallenge(
-            String name, KeyTree acme, Map<String, EntryPoint> entryPoints, RequiredChanges lacks) {
+            String name, TraefikConfigTree acme, Map<String, EntryPoint> entryPoints, RequiredChanges lacks) {
         if (acme.at("tlsChallenge").exists()) {
             lacks.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the CA asks"
                     + " another node: give it a dnsChallenge or an httpChallenge in place of its tlsChallenge");

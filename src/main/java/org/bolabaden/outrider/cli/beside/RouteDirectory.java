@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * The directory of Traefik's file provider, into which Outrider writes. It is the one that Traefik has, if that is on the host. Otherwise
@@ -23,9 +23,9 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
      *
      * @param spare the directory on the host to use if Traefik has none there
      */
-    static RouteDirectory find(TraefikContainer traefik, KeyTree settings, Path spare, RequiredChanges lacks)
+    static RouteDirectory find(TraefikContainer traefik, TraefikConfigTree settings, Path spare, RequiredChanges lacks)
             throws UnknownTraefikException {
-        KeyTree provider = settings.at("providers", "file");
+        TraefikConfigTree provider = settings.at("providers", "file");
         String directory = provider.at("directory").text();
         RouteDirectory found = directory.isEmpty()
                 ? ofFile(traefik, provider.at("filename").text(), spare, lacks)

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.ContainerFile;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param file its path in the container, if the form is a file
  * @param changed true if that file was written after Traefik had started
  */
-record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file, boolean changed) {
+record StaticConfiguration(SettingsForm form, TraefikConfigTree tree, Optional<Path> file, boolean changed) {
     /** Reads a file of the container. */
     interface ContainerFiles {
         Optional<ContainerFile> read(Path path) throws IOException;
@@ -97,7 +97,7 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
 
     Map<String, EntryPoint> entryPoints() {
         Map<String, EntryPoint> all = new TreeMap<>();
-        KeyTree section = tree.at("entryPoints");
+        TraefikConfigTree section = tree.at("entryPoints");
         section.keys().forEach(name -> all.put(name, new EntryPoint(name, section.at(name))));
         return all;
     }
@@ -108,7 +108,7 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
      */
     List<String> spelt(List<String> keys) {
         List<String> spelt = new ArrayList<>();
-        KeyTree below = tree;
+        TraefikConfigTree below = tree;
         for (String key : keys) {
             spelt.add(below.keys().stream()
                     .filter(key::equalsIgnoreCase)

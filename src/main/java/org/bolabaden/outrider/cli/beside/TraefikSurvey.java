@@ -20,11 +20,11 @@ public record TraefikSurvey(DockerInspection docker) {
      * @param spare the directory on the host for Outrider's files, if Traefik's file provider has none there
      * @throws IOException if Docker does not answer, or it is unknown what that Traefik needs
      */
-    public TraefikNeeds needs(Optional<String> container, FleetAddresses fleet, Path spare) throws IOException {
+    public TraefikRequirements needs(Optional<String> container, FleetAddresses fleet, Path spare) throws IOException {
         TraefikContainer traefik = TraefikChoice.among(docker.containers(), container);
         StaticConfiguration settings =
                 StaticConfiguration.of(traefik, path -> docker.file(traefik.name(), path.toString()));
-        return new TraefikNeeds(
+        return new TraefikRequirements(
                 traefik, settings, openApi(traefik, settings).flatMap(TraefikSurvey::version), fleet, spare);
     }
 

@@ -59,7 +59,7 @@ record RedeployTarget(String name, List<ServiceJson.Service> services, List<Stri
             String name,
             List<ServiceJson.Service> services,
             List<DiscoveredJson.Application> applications,
-            LeftDrains left)
+            LeftoverDrains left)
             throws IOException {
         List<Candidate> all = candidates(services, applications);
         List<Candidate> found = all.stream().filter(one -> one.isCalled(name)).toList();
@@ -77,7 +77,7 @@ record RedeployTarget(String name, List<ServiceJson.Service> services, List<Stri
                 name, named.stream().map(ServiceJson.Service::name).collect(Collectors.toSet()));
         List<ServiceJson.Service> own = services.stream()
                 .filter(service -> (named.contains(service) && !runsOnlyElsewhere(service))
-                        || leftOut.stream().map(LeftDrains::service).anyMatch(service.name()::equals))
+                        || leftOut.stream().map(LeftoverDrains::service).anyMatch(service.name()::equals))
                 .toList();
         if (own.isEmpty()) {
             throw new IOException(

@@ -210,7 +210,7 @@ final class Redeployment {
             for (String one : drained) {
                 sidecar.put(
                         path(one),
-                        JsonNodeFactory.instance.objectNode().put("reason", LeftDrains.reason(target.name())));
+                        JsonNodeFactory.instance.objectNode().put("reason", LeftoverDrains.reason(target.name())));
             }
             terminal.say("it stays drained on this node; to send it traffic anyway: " + undrainCommands());
         } catch (SidecarClient.RefusedException refused) {

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.cli.demo.NodeStatusReader.Weights;
 import org.bolabaden.outrider.cli.demo.TourWait.MissedException;
-import org.bolabaden.outrider.cli.demo.TourWitness.Weights;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Slows the first node's backend down, and times the witness' visitors before that, until its weight falls, and afterwards. */
@@ -19,7 +19,7 @@ final class SlowBackendStep {
     private static final int FULL_SHARE = 40;
 
     private final RunningDemo demo;
-    private final TourWitness witness;
+    private final NodeStatusReader witness;
     private final TourWait wait;
     private final Consumer<String> tell;
     private final DemoNode victim;
@@ -28,7 +28,7 @@ final class SlowBackendStep {
     /** The fallen weight in HAProxy, and the metric with the same number. Not every step of a weight has an event. */
     private record Evidence(Weights weights, String event, String metric) {}
 
-    SlowBackendStep(RunningDemo demo, TourWitness witness, TourWait wait, Consumer<String> tell) {
+    SlowBackendStep(RunningDemo demo, NodeStatusReader witness, TourWait wait, Consumer<String> tell) {
         this.demo = demo;
         this.witness = witness;
         this.wait = wait;
@@ -39,8 +39,8 @@ final class SlowBackendStep {
 
     void run() throws MissedException, IOException {
         tell.accept("%d requests per second go to %s for %s."
-                .formatted(TimedVisitors.PER_SECOND, witness.node().name(), SITE));
-        try (TimedVisitors visitors = new TimedVisitors(() -> demo.ask(witness.node(), SITE))) {
+                .formatted(FixedRateClients.PER_SECOND, witness.node().name(), SITE));
+        try (FixedRateClients visitors = new FixedRateClients(() -> demo.ask(witness.node(), SITE))) {
             // The first answers of a cold backend may cost it some weight.
             tellVisits(
                     "before: ",
@@ -60,7 +60,7 @@ final class SlowBackendStep {
         }
     }
 
-    private Evidence slowDown(TimedVisitors visitors) throws MissedException, IOException {
+    private Evidence slowDown(FixedRateClients visitors) throws MissedException, IOException {
         Weights before =
                 wait.forValue("equal weights in HAProxy", () -> weights().filter(Weights::areEqual));
         Instant since = Instant.now();

@@ -21,7 +21,7 @@ final class Tour {
     private final DemoOutput out;
     private final TourWait wait;
     private final DemoNode victim;
-    private final TourWitness witness;
+    private final NodeStatusReader witness;
     private int steps;
     private int passed;
 
@@ -34,7 +34,7 @@ final class Tour {
         this.out = out;
         wait = new TourWait(end);
         victim = demo.nodes().getFirst();
-        witness = new TourWitness(demo.nodes().getLast());
+        witness = new NodeStatusReader(demo.nodes().getLast());
     }
 
     /** Runs the steps that these programs allow. Returns false at the first one that fails. What it has killed stays dead. */

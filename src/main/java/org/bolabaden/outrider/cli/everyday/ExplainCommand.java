@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.drain.TargetParser;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
@@ -50,7 +50,7 @@ public final class ExplainCommand extends JsonCommand {
     public Integer call() throws Exception {
         SidecarClient sidecar = sidecar();
         JsonNode response;
-        Optional<Isolation> isolation = Optional.empty();
+        Optional<SuspectedPartition> isolation = Optional.empty();
         Optional<NameJson> steps = Optional.empty();
         try {
             StatusJson.Status status = sidecar.get("/api/v1/status", StatusJson.Status.class);
@@ -71,7 +71,7 @@ public final class ExplainCommand extends JsonCommand {
             response = Json.tree(checkNow(configured, found, terminal().err()));
         }
         ServiceJson.Service service = Json.read(response, ServiceJson.Service.class);
-        Optional<Isolation> cut = isolation;
+        Optional<SuspectedPartition> cut = isolation;
         Optional<NameJson> visit = steps;
         if (visit.isPresent() && response instanceof ObjectNode fields) {
             fields.set("steps", Json.tree(visit.get().steps()));

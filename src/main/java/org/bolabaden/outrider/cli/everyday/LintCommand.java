@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.cli.client.SidecarClient;
-import org.bolabaden.outrider.cli.command.FirstSteps;
+import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.command.KnownReleases;
 import org.bolabaden.outrider.cli.offline.HealthSource;
@@ -92,7 +92,7 @@ public final class LintCommand extends JsonCommand {
         tell(rows, errors.isEmpty(), terminal -> {
             errors.forEach(terminal::remark);
             if (where.equals(configOption()) && FileKind.named(where).isEmpty() && files.isEmpty()) {
-                terminal.remark("outrider: " + FirstSteps.text(where));
+                terminal.remark("outrider: " + GettingStartedHint.text(where));
             }
             if (errors.isEmpty()) {
                 terminal.say(where + ": " + terminal.good("no mistake found"));

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.command.FirstSteps;
+import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
@@ -65,7 +65,7 @@ public final class RunCommand extends BaseCommand {
                 && new RegistryHistory(files, settings.stateDir(), event -> {})
                         .generations()
                         .isEmpty()) {
-            throw new IllegalStateException(FirstSteps.text(directory()));
+            throw new IllegalStateException(GettingStartedHint.text(directory()));
         }
         StateLock lock = StateLock.take(settings.stateDir());
         try {

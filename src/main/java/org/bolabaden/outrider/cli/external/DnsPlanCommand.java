@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.apply.dns.update.ZonePreview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
@@ -77,7 +77,7 @@ final class DnsPlanCommand extends JsonCommand {
         out.println(terminal.strong(settings.node().value()) + "  " + status.provider());
         status.edge().ifPresent(why -> out.println(terminal.bad("this node's own proxies do not answer: " + why)));
         for (DnsStatus.OfSet set : status.sets()) {
-            SetPlan plan = set.plan();
+            RecordSetPlan plan = set.plan();
             String symbol = plan.standing().isRight() ? terminal.good("✔") : terminal.bad("✘");
             out.printf(
                     "%s %-40s %-10s %s%n", symbol, plan.key(), plan.standing().word(), plan.reason());

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.observe.SavedText;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param others files of neither proxy
  */
 public record ImportSources(
-        List<Finding> found, List<KeyTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
+        List<Finding> found, List<TraefikConfigTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
     private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
     private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
     private static final String SECTIONS = "(?i:http|tcp|udp|tls|entryPoints|providers)";
@@ -76,15 +76,15 @@ public record ImportSources(
     }
 
     /** Adds a file of Traefik's. A static file may name itself as the dynamic one, and then counts as both. */
-    private void add(String name, KeyTree tree) {
+    private void add(String name, TraefikConfigTree tree) {
         if (tree.node() instanceof ObjectNode all
                 && (tree.at("entryPoints").exists() || tree.at("providers").exists())) {
             List<String> dynamic = tree.keys().stream()
                     .filter(key -> key.matches("(?i)http|tcp|udp|tls"))
                     .toList();
-            statics.add(new KeyTree(all.deepCopy().without(dynamic)));
+            statics.add(new TraefikConfigTree(all.deepCopy().without(dynamic)));
             if (!dynamic.isEmpty()) {
-                dynamics.add(TraefikSource.ofFile(name, new KeyTree(all.retain(dynamic))));
+                dynamics.add(TraefikSource.ofFile(name, new TraefikConfigTree(all.retain(dynamic))));
             }
         } else {
             dynamics.add(TraefikSource.ofFile(name, tree));
@@ -101,7 +101,7 @@ public record ImportSources(
                 .stripIndent();
     }
 
-    private static Optional<KeyTree> tree(SourceFile file, String text, ErrorCollector mistakes) {
+    private static Optional<TraefikConfigTree> tree(SourceFile file, String text, ErrorCollector mistakes) {
         if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
@@ -130,7 +130,7 @@ public record ImportSources(
      * Parses YAML. Outrider's own reader reports mistakes with their place. It refuses multi-line values, which Traefik
      * accepts, so a second parser builds the tree.
      */
-    private static Optional<KeyTree> yaml(SourceFile file, ErrorCollector mistakes) {
+    private static Optional<TraefikConfigTree> yaml(SourceFile file, ErrorCollector mistakes) {
         ErrorCollector own = new ErrorCollector();
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {

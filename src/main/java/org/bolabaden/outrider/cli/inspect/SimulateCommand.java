@@ -73,7 +73,7 @@ public final class SimulateCommand extends JsonCommand {
         if (!json() && !known.fromSidecar()) {
             terminal().remark("no sidecar runs here, so all other backends count as healthy");
         }
-        Set<ServiceName> readOnly = ReplicaNeeds.unmet(sidecar, registry, verdicts);
+        Set<ServiceName> readOnly = MinReplicasCheck.unmet(sidecar, registry, verdicts);
         return tell(
                 json(now, then, readOnly),
                 readOnly.isEmpty()

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.edit.SettingsDiff;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.RefusedKeys;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
@@ -48,7 +48,8 @@ record SettingsFiles(SortedMap<String, String> texts) {
 
     private Optional<String> error(String file, boolean allowUnknownKeys) {
         try {
-            KeyTree tree = file.endsWith(".toml") ? FileAdapter.toml(text(file)) : FileAdapter.yaml(text(file));
+            TraefikConfigTree tree =
+                    file.endsWith(".toml") ? FileAdapter.toml(text(file)) : FileAdapter.yaml(text(file));
             return Stream.concat(
                             RefusedKeys.empty(tree)
                                     .map(key -> "has the empty section " + key + ", which Traefik refuses"),
@@ -69,7 +70,7 @@ record SettingsFiles(SortedMap<String, String> texts) {
 
     /** Traefik starts with such an entry point, and then disables all its routers. */
     private List<String> undefinedMiddlewares() {
-        KeyTree entryPoints = FileAdapter.yaml(text(STATIC)).at("entryPoints");
+        TraefikConfigTree entryPoints = FileAdapter.yaml(text(STATIC)).at("entryPoints");
         return entryPoints.keys().stream()
                 .flatMap(name -> entryPoints.at(name, "http", "middlewares").texts().stream())
                 .filter(name ->

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.cli.beside.FleetAddresses;
-import org.bolabaden.outrider.cli.beside.TraefikNeeds;
+import org.bolabaden.outrider.cli.beside.TraefikRequirements;
 import org.bolabaden.outrider.cli.beside.TraefikSurvey;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.command.KnownReleases;
@@ -70,7 +70,7 @@ public final class CheckTraefikCommand extends BaseCommand {
     public Integer call() throws Exception {
         // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
-        TraefikNeeds needs = new TraefikSurvey(new DockerInspection(new DockerApi(docker)))
+        TraefikRequirements needs = new TraefikSurvey(new DockerInspection(new DockerApi(docker)))
                 .needs(Optional.ofNullable(container), fleet(), spare);
         List<String> warnings = new ArrayList<>(needs.warnings());
         needs.version()

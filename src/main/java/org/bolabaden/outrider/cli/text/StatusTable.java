@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Backend;
 import org.bolabaden.outrider.report.api.json.ServiceJson.Service;
 import org.bolabaden.outrider.report.api.json.StatusJson;
@@ -123,7 +123,7 @@ public final class StatusTable {
     }
 
     /** Prints a warning if the node seems to be cut off from the network. */
-    public static void printIsolation(Terminal terminal, Optional<Isolation> isolation) {
+    public static void printIsolation(Terminal terminal, Optional<SuspectedPartition> isolation) {
         isolation.ifPresent(cut ->
                 terminal.say(terminal.bad("this node seems isolated since " + cut.since() + ": " + cut.reason())));
     }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.text;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.verdict.StepResult;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /** Prints the steps that a visitor of a name takes, each with its result. */
 public final class StepsText {
@@ -29,7 +29,7 @@ public final class StepsText {
         });
     }
 
-    private static String label(VisitorStep step) {
+    private static String label(RequestPathStep step) {
         return switch (step) {
             case DNS -> "DNS";
             case CERTIFICATE -> "certificate";

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.Hops;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -61,7 +61,7 @@ public final class EdgeBackend {
             boolean madeUp,
             Optional<Check.Http> check,
             boolean detour,
-            Optional<NodeMark> mark) {
+            Optional<HopSecret> mark) {
 
         private Map<String, String> headers() {
             Map<String, String> headers = new LinkedHashMap<>(Hops.ofLastHop(host, terms, mark));

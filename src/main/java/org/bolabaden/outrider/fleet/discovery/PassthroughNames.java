@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.LocalOnlyRules;
 import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
-import org.bolabaden.outrider.fleet.discovery.own.OwnSharing;
+import org.bolabaden.outrider.fleet.discovery.own.PassthroughSharingRules;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.Relays;
 import org.bolabaden.outrider.fleet.discovery.services.TcpNames;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -47,14 +47,15 @@ public final class PassthroughNames {
      *
      * @param resolved the addresses of the nodes that are given by name
      */
-    public static OwnNames own(TraefikReading traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
+    public static OwnNames own(
+            TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
         Registry registry = files.registry();
         NodeSettings settings = files.settings();
-        OwnSharing policy = new OwnSharing(
+        PassthroughSharingRules policy = new PassthroughSharingRules(
                 new LocalOnlyRules(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
                 new NameOwners(registry, NodeStates.ALL_ALIVE),
                 NodeAddresses.of(settings, registry, resolved),
-                HopRouters.canBeWritten(settings.templates()));
+                LinkTestRouters.canBeWritten(settings.templates()));
         Optional<String> visitors = NodeEdge.find(
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()

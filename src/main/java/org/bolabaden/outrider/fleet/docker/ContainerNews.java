@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.CheckLabels;
 /**
  * What is known of this node's containers beyond their states in Docker's list.
  *
- * @param updates the {@link UpdateNote#entry} of each request whose container is being replaced, and the {@link ContainerTroubles}
+ * @param updates the {@link UpdateAnnouncement#entry} of each request whose container is being replaced, and the {@link ContainerTroubles}
  * @param removedCrashes by request, the containers that have crashed and were removed at once
  * @param vanished by request, the names of the {@link VanishedContainers}
  */

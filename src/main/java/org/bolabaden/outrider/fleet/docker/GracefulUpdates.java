@@ -111,11 +111,12 @@ final class GracefulUpdates {
         return update.step() == UpdateStep.STARTED ? Optional.empty() : Optional.of(update.at(step, now));
     }
 
-    /** Returns the {@link UpdateNote#entry} of each request that an update concerns. */
+    /** Returns the {@link UpdateAnnouncement#entry} of each request that an update concerns. */
     Set<String> entries() {
         return byContainer.values().stream()
                 .flatMap(update -> update.requests().stream()
-                        .map(new UpdateNote(update.step(), update.since().getEpochSecond())::entry))
+                        .map(new UpdateAnnouncement(
+                                update.step(), update.since().getEpochSecond())::entry))
                 .collect(Collectors.toSet());
     }
 }

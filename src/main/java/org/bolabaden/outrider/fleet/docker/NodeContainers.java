@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -55,7 +55,7 @@ public record NodeContainers(
             return new NameFault(
                     host.orElse(container),
                     new StepFault(
-                            VisitorStep.OWNER_ROUTER,
+                            RequestPathStep.OWNER_ROUTER,
                             "own_label",
                             toPublish.isPresent()
                                     ? "no published port that the nodes can use"

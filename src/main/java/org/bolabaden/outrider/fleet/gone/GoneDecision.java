@@ -112,7 +112,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         boolean inService = offer.filter(
                         copy -> copy.claim().runs() ? !dead : copy.claim().source() == Claim.Source.OUTRIDER)
                 .isPresent();
-        return missing.absence() == Absence.UNKNOWN && StoppedClaims.isOver(missing.since(), now) && !inService;
+        return missing.absence() == AbsenceReason.UNKNOWN && StoppedClaims.isOver(missing.since(), now) && !inService;
     }
 
     /** Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release. */
@@ -120,14 +120,14 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         if (offer.gone().isPresent()) {
             return Optional.of(new MissingName(
                     OfferedName.of(offer),
-                    Absence.UNKNOWN,
+                    AbsenceReason.UNKNOWN,
                     offer.gone().get(),
                     "its container is gone, and its node reports no reason",
                     ""));
         }
         String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
         return Optional.ofNullable(dead.get(offer.node()))
-                .map(alive -> new MissingName(OfferedName.of(offer), Absence.NODE_DEAD, alive, why, ""));
+                .map(alive -> new MissingName(OfferedName.of(offer), AbsenceReason.NODE_DEAD, alive, why, ""));
     }
 
     private static GoneName judged(

@@ -94,10 +94,10 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
 
     /** The checks report the backends of a dead node. A passed name has no checks. */
     private static boolean isWorthAReport(GoneName gone) {
-        Absence absence = gone.missing().absence();
+        AbsenceReason absence = gone.missing().absence();
         return !gone.drained()
-                && absence != Absence.STOPPING
-                && (absence != Absence.NODE_DEAD || gone.name().kind() == OfferedName.Kind.PASSED);
+                && absence != AbsenceReason.STOPPING
+                && (absence != AbsenceReason.NODE_DEAD || gone.name().kind() == OfferedName.Kind.PASSED);
     }
 
     private static Event end(GoneName gone) {

@@ -130,7 +130,7 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
     public Set<String> stopping() {
         return missing.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
-                        .filter(one -> one.absence() == Absence.STOPPING)
+                        .filter(one -> one.absence() == AbsenceReason.STOPPING)
                         .map(one -> GoneName.copyOf(node.getKey(), one.name().id())))
                 .collect(Collectors.toSet());
     }

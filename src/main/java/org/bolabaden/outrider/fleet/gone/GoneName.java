@@ -31,7 +31,7 @@ public record GoneName(
 
     /** Returns true if the name is down or its container has failed, so that an operator has something to mend or to forget. */
     boolean isFault() {
-        return isDown() || (!isEnded() && missing.absence() == Absence.CRASHED);
+        return isDown() || (!isEnded() && missing.absence() == AbsenceReason.CRASHED);
     }
 
     /** Returns true if the name's last container was removed, and that may have been an accident. */
@@ -57,6 +57,6 @@ public record GoneName(
 
     /** Returns why the copy is gone, with its node. */
     public String sentence() {
-        return missing.absence() == Absence.NODE_DEAD ? missing.why() : "on " + node + ", " + missing.why();
+        return missing.absence() == AbsenceReason.NODE_DEAD ? missing.why() : "on " + node + ", " + missing.why();
     }
 }

@@ -92,7 +92,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
     /** Returns the services of which a container has crashed, and does not run now. */
     public Set<String> crashed() {
         return all.stream()
-                .filter(gone -> gone.isFault() && gone.missing().absence() == Absence.CRASHED)
+                .filter(gone -> gone.isFault() && gone.missing().absence() == AbsenceReason.CRASHED)
                 .map(gone -> gone.service().value())
                 .collect(Collectors.toSet());
     }
@@ -119,8 +119,8 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
 
     private static Optional<Cause> outage(List<GoneName> copies, Instant now) {
         return copies.stream()
-                .filter(gone -> gone.missing().absence() != Absence.NODE_DEAD && !gone.drained())
-                .filter(gone -> gone.missing().absence() != Absence.STOPPING)
+                .filter(gone -> gone.missing().absence() != AbsenceReason.NODE_DEAD && !gone.drained())
+                .filter(gone -> gone.missing().absence() != AbsenceReason.STOPPING)
                 .findFirst()
                 .map(first -> Cause.ofOutage(
                         CauseKind.GONE,
@@ -142,7 +142,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget
                     + (gone.missing().absence().keepsClaim() ? "." : ", which happens by itself after ten minutes.");
         }
-        String next = gone.missing().absence() == Absence.WITHOUT_ROUTER
+        String next = gone.missing().absence() == AbsenceReason.WITHOUT_ROUTER
                 ? "'docker inspect " + container + "' and Traefik's log"
                 : "'docker logs " + container + "', then 'docker start " + container + "'";
         return "On " + gone.node() + ", read " + next + ". If it is gone on purpose: 'docker rm " + container + "', or "

@@ -57,7 +57,7 @@ public record GoneReportJson(
             return LowerCaseEnum.of(OfferedName.Kind.values(), kind).stream()
                     .map(known -> new MissingName(
                             new OfferedName(known, host, port, line(asker)),
-                            LowerCaseEnum.of(Absence.values(), absence).orElse(Absence.UNKNOWN),
+                            LowerCaseEnum.of(AbsenceReason.values(), absence).orElse(AbsenceReason.UNKNOWN),
                             since,
                             line(why),
                             container.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,252}") ? container : ""));

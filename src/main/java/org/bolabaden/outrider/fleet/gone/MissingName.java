@@ -11,21 +11,21 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record MissingName(OfferedName name, Absence absence, Instant since, String why, String container) {
+public record MissingName(OfferedName name, AbsenceReason absence, Instant since, String why, String container) {
 
     private static final String NOT_RESTORED = "the node was restored without its container";
     private static final String VANISHED = " was removed, while the rest of its Compose project runs";
 
     /** Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release know. */
     public static MissingName notRestored(OfferedName name, Instant now) {
-        return new MissingName(name, Absence.STOPPED, now, NOT_RESTORED, "");
+        return new MissingName(name, AbsenceReason.STOPPED, now, NOT_RESTORED, "");
     }
 
     /** Returns a name whose container was removed. One that has vanished from a running project gives up its claim all the same. */
     static MissingName removed(OfferedName name, Instant since, Optional<String> vanished) {
         return new MissingName(
                 name,
-                Absence.REMOVED,
+                AbsenceReason.REMOVED,
                 since,
                 vanished.map(container -> "its container " + container + VANISHED)
                         .orElse("its container was removed"),
@@ -46,6 +46,6 @@ public record MissingName(OfferedName name, Absence absence, Instant since, Stri
 
     /** Returns true if the container has crashed, and Docker has removed it at once. */
     boolean isRemovedCrash() {
-        return absence == Absence.CRASHED && container.isEmpty();
+        return absence == AbsenceReason.CRASHED && container.isEmpty();
     }
 }

@@ -49,7 +49,7 @@ public record OwnMissingNames(
     private static boolean outlastsItsOffer(MissingName one) {
         return one.name().kind() == OfferedName.Kind.PASSED
                 || one.isNotRestored()
-                || one.absence() == Absence.CRASHED
+                || one.absence() == AbsenceReason.CRASHED
                 || one.absence().isOnPurpose();
     }
 
@@ -83,12 +83,12 @@ public record OwnMissingNames(
 
     private static MissingName ofContainer(OfferedName name, Instant since, ContainerState state) {
         boolean label = name.kind() == OfferedName.Kind.OWN_LABEL;
-        Absence absence =
+        AbsenceReason absence =
                 switch (state.kind()) {
-                    case RUNS, UNREADY -> label ? Absence.STOPPING : Absence.WITHOUT_ROUTER;
-                    case CRASHED -> Absence.CRASHED;
-                    case SLEEPS -> Absence.SLEEPS;
-                    case STOPPED -> Absence.STOPPED;
+                    case RUNS, UNREADY -> label ? AbsenceReason.STOPPING : AbsenceReason.WITHOUT_ROUTER;
+                    case CRASHED -> AbsenceReason.CRASHED;
+                    case SLEEPS -> AbsenceReason.SLEEPS;
+                    case STOPPED -> AbsenceReason.STOPPED;
                 };
         String rest =
                 state.kind() == ContainerState.Kind.RUNS && !label ? ", but Traefik has no router " + name.asker() : "";
@@ -100,6 +100,6 @@ public record OwnMissingNames(
                 ? "its container no longer runs"
                 : "Traefik no longer has the router " + name.asker();
         String why = asksDocker ? "" : ", and without discovery.docker Outrider cannot tell why";
-        return new MissingName(name, Absence.UNKNOWN, since, what + why, "");
+        return new MissingName(name, AbsenceReason.UNKNOWN, since, what + why, "");
     }
 }

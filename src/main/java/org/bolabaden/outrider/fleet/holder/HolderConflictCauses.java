@@ -28,7 +28,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
         if (contenders().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
             return Optional.of(down(one));
         }
-        if (decision.ledger().hasNote(CopyNote.Kind.SERVED_TOO, holder.place(), one)) {
+        if (decision.ledger().hasNote(LocalCopyInfo.Kind.SERVED_TOO, holder.place(), one)) {
             return Optional.of(twoCopies(
                     one, "was served while its node did not know of " + holder.id() + ", and is refused now"));
         }

@@ -69,7 +69,7 @@ public record HolderDecision(
                 .forEach(all::remove);
         HolderDecision decided = new HolderDecision(heard.with(all, heard.notes()), fleet, contenders, checked);
         return new HolderDecision(
-                heard.with(all, new LocalCopyNotes(before.ledger(), decided).all()), fleet, contenders, checked);
+                heard.with(all, new LocalCopyInfos(before.ledger(), decided).all()), fleet, contenders, checked);
     }
 
     ActiveCopyElection turns() {
@@ -88,7 +88,7 @@ public record HolderDecision(
 
     public HolderReport report() {
         List<Holder> agreed = holders().filter(Holder::isAgreed).toList();
-        List<CopyNote> own = ledger.notes().stream()
+        List<LocalCopyInfo> own = ledger.notes().stream()
                 .filter(note -> note.id().node().equals(fleet.self()))
                 .toList();
         boolean unsure = ledger.isUnsure();
@@ -98,20 +98,20 @@ public record HolderDecision(
     }
 
     /** Returns what follows for the services. */
-    public Holdings holdings() {
-        return new Holdings(holders()
+    public ElectionOutcome holdings() {
+        return new ElectionOutcome(holders()
                 .filter(holder -> contenders.byPlace().containsKey(holder.place()))
                 .collect(Collectors.toMap(Holder::place, this::holding)));
     }
 
-    private Holdings.Holding holding(Holder holder) {
-        Map<CopyId, Holdings.Refused> refused = new HashMap<>();
+    private ElectionOutcome.Holding holding(Holder holder) {
+        Map<CopyId, ElectionOutcome.Refused> refused = new HashMap<>();
         contenders
                 .at(holder.place())
                 .filter(one -> refuses(holder, one))
                 .forEach(one -> refused.put(
                         one.offerId(),
-                        new Holdings.Refused(
+                        new ElectionOutcome.Refused(
                                 holder.hasCopy(one) && holder.standing() != Holder.Standing.UNDECIDED,
                                 new HolderText(this, holder).whyRefused(one))));
         // Traefik has one router for two projects of a node. It stays open while the holder is one of them.
@@ -121,7 +121,7 @@ public record HolderDecision(
                 .forEach(one -> refused.remove(one.offerId()));
         Copies word = contenders.word(holder);
         Optional<ActiveCopy> turn = turn(holder, word);
-        return new Holdings.Holding(
+        return new ElectionOutcome.Holding(
                 word,
                 holder.service(),
                 refused,

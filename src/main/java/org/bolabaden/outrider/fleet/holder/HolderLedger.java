@@ -26,7 +26,7 @@ public record HolderLedger(
         Knowledge knowledge,
         boolean waits,
         Map<PortOrName, Holder> holders,
-        List<CopyNote> notes,
+        List<LocalCopyInfo> notes,
         List<Rank> ranks,
         Map<NodeName, String> addresses) {
 
@@ -78,7 +78,7 @@ public record HolderLedger(
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.holdersAmong(fleet.addresses()))
                 .filter(Holder::isAgreed);
-        Stream<CopyNote> noted = Stream.concat(Stream.of(fleet.self()), fleet.peers().stream())
+        Stream<LocalCopyInfo> noted = Stream.concat(Stream.of(fleet.self()), fleet.peers().stream())
                 .flatMap(node -> fleet.report(node)
                         .orElseGet(this::stored)
                         .notesAmong(fleet.addresses())
@@ -124,7 +124,7 @@ public record HolderLedger(
         return new HolderLedger(knowledge, waits, holders, notes, next, addresses);
     }
 
-    HolderLedger with(Map<PortOrName, Holder> records, List<CopyNote> noted) {
+    HolderLedger with(Map<PortOrName, Holder> records, List<LocalCopyInfo> noted) {
         return new HolderLedger(knowledge, waits, records, noted, ranks, addresses);
     }
 
@@ -143,7 +143,7 @@ public record HolderLedger(
                 .flatMap(holder -> holder.id().application().project());
     }
 
-    boolean hasNote(CopyNote.Kind kind, PortOrName place, Contender one) {
+    boolean hasNote(LocalCopyInfo.Kind kind, PortOrName place, Contender one) {
         return notes.stream().anyMatch(note -> note.says(kind, place, one));
     }
 

@@ -19,7 +19,7 @@ public record HolderReport(
         List<Rank> ranks,
         Map<NodeName, String> addresses,
         Map<CopyState.Of, CopyState> states,
-        List<CopyNote> notes,
+        List<LocalCopyInfo> notes,
         boolean unsure) {
 
     /** The report of a node that knows no holder. */
@@ -33,9 +33,10 @@ public record HolderReport(
                 : holders.stream().map(holder -> holder.renamed(namesAmong(nodes)));
     }
 
-    Stream<CopyNote> notesAmong(Map<NodeName, String> nodes) {
+    Stream<LocalCopyInfo> notesAmong(Map<NodeName, String> nodes) {
         return notes.stream()
-                .map(note -> new CopyNote(note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
+                .map(note ->
+                        new LocalCopyInfo(note.kind(), note.place(), note.id().renamed(namesAmong(nodes))));
     }
 
     /** A renamed node is known by its address, and the nodes learn its name one by one. */

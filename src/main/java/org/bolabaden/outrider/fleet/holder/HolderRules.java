@@ -160,7 +160,7 @@ record HolderRules(
 
     private boolean wasRefused(Holder holder, Contender one) {
         return holder.refused().stream().anyMatch(id -> id.covers(one.id()))
-                || ledger.hasNote(CopyNote.Kind.REFUSED, holder.place(), one);
+                || ledger.hasNote(LocalCopyInfo.Kind.REFUSED, holder.place(), one);
     }
 
     /** Returns who gets a place that the operator has given up: a copy before another application, and none of several that may differ in their data. */

@@ -18,10 +18,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -49,7 +49,7 @@ public final class Membership {
     private final RecentCalls calls = new RecentCalls();
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
-    private final Published<Map<NodeName, Edition>> editions = new Published<>(Map.of());
+    private final Published<Map<NodeName, RegistryVersion>> editions = new Published<>(Map.of());
     private volatile Roster roster;
     private volatile NodeSettings settings;
     private volatile NodeName self;
@@ -166,7 +166,7 @@ public final class Membership {
     }
 
     /** Returns the value of {@link PeerCall#HEADER} for this node's requests. */
-    public String header(Optional<Edition> offered, boolean withdrawn) {
+    public String header(Optional<RegistryVersion> offered, boolean withdrawn) {
         return PeerCall.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
     }
 
@@ -215,13 +215,13 @@ public final class Membership {
     }
 
     /** Returns the edition of each node that answers this one or polls it. */
-    public Map<NodeName, Edition> editions() {
+    public Map<NodeName, RegistryVersion> editions() {
         publishEditions();
         return editions.get();
     }
 
     synchronized void publishEditions() {
-        Map<NodeName, Edition> all = new TreeMap<>();
+        Map<NodeName, RegistryVersion> all = new TreeMap<>();
         fetchable().forEach((node, call) -> call.edition().ifPresent(edition -> all.put(node, edition)));
         inputs.fleet().get().members().stream()
                 .filter(Peer::answersDirectly)

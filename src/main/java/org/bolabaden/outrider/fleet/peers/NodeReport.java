@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
@@ -70,7 +70,7 @@ public record NodeReport(
         Map<String, String> deadProxies,
         Set<String> healthyRoutes,
         Optional<CertificateReport> certificates,
-        Optional<Edition> edition,
+        Optional<RegistryVersion> edition,
         AgeReport ages,
         List<NameFault> faults,
         GoneReport gone,
@@ -199,7 +199,7 @@ public record NodeReport(
     }
 
     /** Returns a copy of the report that offers this version of the registry to the peers. */
-    public NodeReport publishing(Optional<Edition> offered) {
+    public NodeReport publishing(Optional<RegistryVersion> offered) {
         return NodeReportCopy.of(this, copy -> copy.edition = offered);
     }
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
@@ -33,7 +33,7 @@ final class NodeReportCopy {
     Map<String, String> deadProxies;
     Set<String> healthyRoutes;
     Optional<CertificateReport> certificates;
-    Optional<Edition> edition;
+    Optional<RegistryVersion> edition;
     AgeReport ages;
     List<NameFault> faults;
     GoneReport gone;

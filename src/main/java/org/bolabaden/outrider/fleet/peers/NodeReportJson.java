@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
@@ -42,8 +42,8 @@ import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -133,7 +133,7 @@ public record NodeReportJson(
 
         /** Returns the fault, unless it is of a step that a later release has added. */
         Optional<NameFault> toFault() {
-            return LowerCaseEnum.of(VisitorStep.values(), step)
+            return LowerCaseEnum.of(RequestPathStep.values(), step)
                     .map(known -> new NameFault(host, service, new StepFault(known, kind, title, why, next, outage)));
         }
     }
@@ -199,7 +199,7 @@ public record NodeReportJson(
                 new TreeMap<>(view.deadProxies()),
                 view.healthyRoutes().stream().sorted().toList(),
                 view.faults().stream().limit(MAX_FAULTS).map(FaultJson::of).toList(),
-                view.edition().map(Edition::toString),
+                view.edition().map(RegistryVersion::toString),
                 view.certificates().map(held -> tree(held, CertificateReportJson::write)),
                 view.gone().equals(GoneReport.NONE) ? Optional.empty() : Optional.of(GoneReportJson.of(view.gone())),
                 view.addresses().stream().limit(MAX_ADDRESSES).toList(),
@@ -280,7 +280,7 @@ public record NodeReportJson(
                                 proxy -> proxy, proxy -> printable(deadProxies.getOrDefault(proxy, "")))),
                 Set.copyOf(vouched),
                 certificates.flatMap(CertificateReportJson::read),
-                edition.flatMap(Edition::read),
+                edition.flatMap(RegistryVersion::read),
                 AgeReportJson.read(ages),
                 faults.stream()
                         .limit(MAX_FAULTS)

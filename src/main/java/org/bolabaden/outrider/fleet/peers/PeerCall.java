@@ -3,9 +3,9 @@ package org.bolabaden.outrider.fleet.peers;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param edition the registry that the caller offers
  * @param withdrawn true if the caller knows that it was removed, and passes no more connections on
  */
-public record PeerCall(Optional<NodeName> node, String source, int port, Optional<Edition> edition, boolean withdrawn) {
+public record PeerCall(
+        Optional<NodeName> node, String source, int port, Optional<RegistryVersion> edition, boolean withdrawn) {
     /** The request header. Its value has four words, and a later release may add more. */
     public static final String HEADER = "X-Outrider-From";
 
     private static final Pattern VALUE = Pattern.compile("(\\S+) ([0-9]{1,5}) (\\S+) (\\S+).*");
     private static final String WITHDRAWN = "withdrawn";
 
-    static String header(NodeName self, int port, Optional<Edition> edition, boolean withdrawn) {
-        return self + " " + port + " " + edition.map(Edition::toString).orElse("-") + " "
+    static String header(NodeName self, int port, Optional<RegistryVersion> edition, boolean withdrawn) {
+        return self + " " + port + " " + edition.map(RegistryVersion::toString).orElse("-") + " "
                 + (withdrawn ? WITHDRAWN : "serving");
     }
 
@@ -41,7 +42,7 @@ public record PeerCall(Optional<NodeName> node, String source, int port, Optiona
                 Optional.of(new NodeName(words.group(1))),
                 KnownNodes.plain(source),
                 Integer.parseInt(words.group(2)),
-                Edition.read(words.group(3)),
+                RegistryVersion.read(words.group(3)),
                 words.group(4).equals(WITHDRAWN));
     }
 }

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.peers.proof.Handshake.Step;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.support.internals.VertxLoops;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +120,9 @@ final class PeerPolling implements AutoCloseable {
             if (line.isRelayed()) {
                 headers.put(PeerExchange.ABOUT, line.about().value());
             } else {
-                listener.checkNotices().takeFor(peer).ifPresent(checks -> headers.put(CheckNotices.HEADER, checks));
+                listener.checkNotices()
+                        .takeFor(peer)
+                        .ifPresent(checks -> headers.put(CheckCountReports.HEADER, checks));
             }
             if (patience.isPositive()) {
                 headers.put(PeerExchange.WAIT, Long.toString(patience.toMillis()));
@@ -176,7 +178,8 @@ final class PeerPolling implements AutoCloseable {
 
     /** Returns the polling interval in whole milliseconds, shortened so that the answers come while this process is awake anyway. */
     private Duration interval() {
-        return Duration.ofMillis(Math.ceilDiv(Cadence.pause(settings.interval()).toNanos(), 1_000_000));
+        return Duration.ofMillis(
+                Math.ceilDiv(AlignedTicks.pause(settings.interval()).toNanos(), 1_000_000));
     }
 
     private Future<PeerClient.Answer> send(Map<String, String> headers, Duration within) {

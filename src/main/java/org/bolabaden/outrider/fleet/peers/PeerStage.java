@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.RetriedWrite;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Published;
@@ -58,7 +58,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     private final EventSink events;
     private final InstantSource clock;
     private final PeerToken token = new PeerToken();
-    private final CheckNotices checkNotices = new CheckNotices();
+    private final CheckCountReports checkNotices = new CheckCountReports();
     private final PeerExchange exchange;
     private final PeerStoreSync store;
     private final PeerFile file;
@@ -92,7 +92,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
             Supplier<NodeReport> own,
             Supplier<Configuration> running,
             Supplier<Drains> drains,
-            Supplier<Optional<Edition>> edition,
+            Supplier<Optional<RegistryVersion>> edition,
             Supplier<CheckSharingStage> sharing,
             Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {}
 
@@ -159,7 +159,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     public void start() {
         started = true;
         timer = Optional.of(vertx.setPeriodic(
-                Cadence.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
+                AlignedTicks.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
                 LOOK_MILLIS,
                 tick -> vertx.executeBlocking(this::look, false)));
     }
@@ -237,7 +237,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     }
 
     /** Returns the notices by which the nodes tell each other of their checks. */
-    public CheckNotices checkNotices() {
+    public CheckCountReports checkNotices() {
         return checkNotices;
     }
 
@@ -320,7 +320,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
                 followers.routing().run();
             }
             if (!before.offers().equals(after.offers())
-                    || !PeerContact.of(before).equals(PeerContact.of(after))
+                    || !PeerLiveness.of(before).equals(PeerLiveness.of(after))
                     || !before.healthyRoutes().equals(after.healthyRoutes())) {
                 followers.routing().run();
             }

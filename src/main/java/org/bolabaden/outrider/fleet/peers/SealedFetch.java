@@ -9,25 +9,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.config.distribution.editions.EditionPeers;
-import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.config.distribution.editions.ReplicationPeers;
 import org.bolabaden.outrider.config.registry.KnownNodes;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
+import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
-import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
- * Fetches certificates with their private keys, and the registry, from peers. {@link Seal} protects them on the way.
+ * Fetches certificates with their private keys, and the registry, from peers. {@link EncryptedKeyExchange} protects them on the way.
  * They are fetched directly even if a store carries the reports.
  */
-public final class SealedFetch implements CertificatePeers, EditionPeers {
+public final class SealedFetch implements CertificatePeers, ReplicationPeers {
     private static final int OK = 200;
     private static final int NOT_AUTHORIZED = 401;
     // The deadline is generous, because the first exchange of a process loads the ciphers on both sides.
@@ -66,11 +66,11 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
 
     @Override
     public String fetch(NodeName peer, String fingerprint) throws IOException, InterruptedException {
-        return sealed(peer, listedAt(peer), Seal.PATH + fingerprint, fingerprint);
+        return sealed(peer, listedAt(peer), EncryptedKeyExchange.PATH + fingerprint, fingerprint);
     }
 
     @Override
-    public Map<NodeName, Edition> editions() {
+    public Map<NodeName, RegistryVersion> editions() {
         return peers.membership().editions();
     }
 
@@ -87,7 +87,11 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
     @Override
     public String fetchEdition(NodeName peer) throws IOException, InterruptedException {
         PeerCall call = peers.membership().fetchable().get(peer);
-        return sealed(peer, call == null ? listedAt(peer) : callingFrom(call), Seal.REGISTRY, Seal.REGISTRY);
+        return sealed(
+                peer,
+                call == null ? listedAt(peer) : callingFrom(call),
+                EncryptedKeyExchange.REGISTRY,
+                EncryptedKeyExchange.REGISTRY);
     }
 
     private String listedAt(NodeName peer) throws IOException {
@@ -107,8 +111,9 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
     private String sealed(NodeName peer, String base, String path, String what)
             throws IOException, InterruptedException {
         NodeSettings now = settings.get();
-        Seal seal = new Seal();
-        PeerKey key = Seal.keyOf(peers.token().keyForCertificates(now.peers().tokenFile()), what, seal.publicKey());
+        EncryptedKeyExchange seal = new EncryptedKeyExchange();
+        PeerKey key = EncryptedKeyExchange.keyOf(
+                peers.token().keyForCertificates(now.peers().tokenFile()), what, seal.publicKey());
         String url = base + path;
         NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
         try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
@@ -123,7 +128,7 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
                     Map.of(
                             "Authorization",
                             question.header(key),
-                            Seal.HEADER,
+                            EncryptedKeyExchange.HEADER,
                             seal.publicKey(),
                             PeerCall.HEADER,
                             peers.introduction()));

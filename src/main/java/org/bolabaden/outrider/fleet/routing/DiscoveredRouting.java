@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.MoveCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.docker.faults.AuthServerAdvice;
-import org.bolabaden.outrider.fleet.docker.services.HostContests;
+import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.gone.FleetCopy;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -103,7 +103,8 @@ public final class DiscoveredRouting {
     }
 
     private Stream<Event> routeEvents(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
-        HostContests contested = before.map(last -> last.labelled.contests()).orElse(HostContests.NONE);
+        HostLabelConflicts contested =
+                before.map(last -> last.labelled.contests()).orElse(HostLabelConflicts.NONE);
         if (before.filter(last -> last.state.equals(state)
                         && last.labelled.pools().equals(labelled.pools())
                         && last.memory.gone.ledger().equals(memory.gone.ledger()))
@@ -196,7 +197,7 @@ public final class DiscoveredRouting {
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
     Optional<EdgeAdvice> advice() {
-        return facts.own().traefik().map(TraefikReading::advice);
+        return facts.own().traefik().map(TraefikPollResult::advice);
     }
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */

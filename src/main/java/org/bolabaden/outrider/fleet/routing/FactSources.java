@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelay;
 import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
@@ -57,7 +57,7 @@ final class FactSources implements AutoCloseable {
     final PassThrough passing;
     final DrainedContainers drained;
 
-    private volatile Optional<TraefikReading> traefik = Optional.empty();
+    private volatile Optional<TraefikPollResult> traefik = Optional.empty();
     private volatile OptionalInt relayPort = OptionalInt.empty();
     private volatile Optional<String> relayFault = Optional.empty();
 
@@ -135,8 +135,8 @@ final class FactSources implements AutoCloseable {
                 URI edge,
                 Configuration now,
                 BooleanSupplier tlsChallenge) {
-            long number = traefik.map(TraefikReading::number).orElse(0L) + 1;
-            traefik = Optional.of(TraefikReading.of(number, config, version, edge, now.settings(), tlsChallenge)
+            long number = traefik.map(TraefikPollResult::number).orElse(0L) + 1;
+            traefik = Optional.of(TraefikPollResult.of(number, config, version, edge, now.settings(), tlsChallenge)
                     .with(poller.userFiles()));
             passing.read(config);
             changed.run();

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
@@ -58,7 +58,7 @@ public record FleetFacts(
      * @param relayPort the port at which this node answers the other nodes' HTTP-01 challenges; empty if it does not
      */
     public record OwnNode(
-            Optional<TraefikReading> traefik,
+            Optional<TraefikPollResult> traefik,
             Optional<NodeContainers> docker,
             Set<Integer> freePorts,
             String authorities,

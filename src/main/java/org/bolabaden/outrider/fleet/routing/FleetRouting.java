@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
@@ -31,11 +31,11 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
 import org.bolabaden.outrider.fleet.routing.services.FleetContenders;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.routing.services.ServiceTurns;
 
 /**
  * Decides who serves each name. {@link #decide} is pure: nodes with the same facts choose the same owners.
@@ -123,13 +123,13 @@ public final class FleetRouting {
 
         FleetClaims claims = claims(choices, offers.all());
         HolderStep held = holders(choices, claims, offers.ranks(), nodes, ledger);
-        Holdings holdings = held.holdings();
+        ElectionOutcome holdings = held.holdings();
         ServiceSteps serving = new ServiceSteps(facts, memory, files, members, steps);
         HostOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
         HolderStep holders = held.promoting(owners.inheritedRanks(members.self()));
         LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
-        DiscoveredState state =
-                serving.state(labelled, moves, choices, owners, own.traefik(), new ServiceTurns(holdings, nodes));
+        DiscoveredState state = serving.state(
+                labelled, moves, choices, owners, own.traefik(), new ActiveCopyAssignment(holdings, nodes));
         PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
         SharedChallenges challenges = challenges(choices);
 
@@ -219,7 +219,7 @@ public final class FleetRouting {
     }
 
     private SharedChallenges challenges(HopChoices choices) {
-        Optional<EdgeAdvice> traefik = facts.own().traefik().map(TraefikReading::advice);
+        Optional<EdgeAdvice> traefik = facts.own().traefik().map(TraefikPollResult::advice);
         return steps.of(
                 SharedChallenges.class,
                 List.of(files, traefik, choices),

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.Contenders;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.FleetView;
 import org.bolabaden.outrider.fleet.holder.HolderDecision;
 import org.bolabaden.outrider.fleet.holder.HolderFindings;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.Holdings;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 record HolderStep(
         HolderLedger ledger,
         Optional<HolderDecision> decision,
-        Holdings holdings,
+        ElectionOutcome holdings,
         HolderReport report,
         Set<String> kept) {
     static HolderStep restored(SavedRouting saved, NodeName self) {
@@ -47,7 +47,7 @@ record HolderStep(
     }
 
     private static HolderStep of(HolderLedger ledger) {
-        return new HolderStep(ledger, Optional.empty(), Holdings.NONE, HolderReport.EMPTY, Set.of());
+        return new HolderStep(ledger, Optional.empty(), ElectionOutcome.NONE, HolderReport.EMPTY, Set.of());
     }
 
     /**

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.routing;
 import java.time.Instant;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
@@ -43,7 +43,7 @@ public final class LastDiscovered {
                 PassthroughFacts.NONE,
                 Drains.NONE,
                 now);
-        return FleetRouting.decide(facts, RoutingMemory.of(saved, files, NodeMark.random(), now))
+        return FleetRouting.decide(facts, RoutingMemory.of(saved, files, HopSecret.random(), now))
                 .running()
                 .registry();
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
@@ -48,7 +48,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
 
     OwnClaims own(Optional<OwnNames> names) {
         StoppedClaims stopped = stopped();
-        OwnOffers routes = memory.own
+        LocalRouteOffers routes = memory.own
                 .traefik()
                 .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped)
                 .besideContainers(askedBelowPatterns());
@@ -138,7 +138,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
 
     GoneLedger ledger(OwnClaims own, FleetClaims before) {
         NodeName self = members.self();
-        GoneMemory last = memory.gone;
+        GoneNamesState last = memory.gone;
         FleetClaims claims = steps.of(
                         Own.class, List.of(self, own.offers(), own.containers()), () -> new Own(own.claims(self)))
                 .claims();

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
@@ -26,13 +26,16 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
  * @param begun when the node began without state, for ten minutes. Its containers may be yet to start so long
  */
 record OwnClaims(
-        OwnOffers traefik, PassthroughOffers passed, List<PublishedService> containers, Optional<Instant> begun) {
+        LocalRouteOffers traefik,
+        PassthroughOffers passed,
+        List<PublishedService> containers,
+        Optional<Instant> begun) {
 
-    static OwnClaims restored(FleetOffers saved, NodeName self, NodeMark mark, Instant now) {
+    static OwnClaims restored(FleetOffers saved, NodeName self, HopSecret mark, Instant now) {
         Optional<NodeOffers> own = Optional.ofNullable(saved.routes().get(self));
         PassthroughOffers passed = own.map(NodeOffers::passed).orElse(PassthroughOffers.NONE);
         return new OwnClaims(
-                OwnOffers.restored(own, mark),
+                LocalRouteOffers.restored(own, mark),
                 PassthroughOffers.NONE.with(passed.claims(), passed.stopped()),
                 saved.containersOf(self),
                 saved.routes().isEmpty() && saved.containers().isEmpty() ? Optional.of(now) : Optional.empty());
@@ -40,7 +43,7 @@ record OwnClaims(
 
     /** Takes what Traefik and Docker have now. Until one has answered, the claims that an earlier process knew count. */
     OwnClaims after(
-            OwnOffers routes,
+            LocalRouteOffers routes,
             Optional<OwnNames> names,
             Optional<List<PublishedService>> running,
             StoppedClaims stopped) {

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
@@ -41,7 +41,7 @@ final class OwnRouterFiles {
         } else if (!choices.ownEntryPoints().isEmpty()) {
             Optional<Endpoint> listener =
                     choices.carries() ? settings.discovery().map(DiscoverySettings::hopBind) : Optional.empty();
-            keep(new HopRouters(choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
+            keep(new LinkTestRouters(choices.ownEntryPoints(), choices.nodes().ofAll(), listener));
         }
         return this;
     }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.Hops;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -24,14 +24,14 @@ final class RenderedHaproxyFile {
     static final RenderedHaproxyFile NONE = new RenderedHaproxyFile("");
 
     private final Optional<String> hopKey;
-    private final Optional<NodeMark> mark;
+    private final Optional<HopSecret> mark;
     private final Set<Integer> ports;
 
     private RenderedHaproxyFile(String text) {
         this.hopKey = KEY.matcher(text).results().map(found -> found.group(1)).findFirst();
         this.mark = MARK.matcher(text)
                 .results()
-                .map(found -> new NodeMark(found.group(1)))
+                .map(found -> new HopSecret(found.group(1)))
                 .findFirst();
         this.ports = PORT.matcher(text)
                 .results()
@@ -59,7 +59,7 @@ final class RenderedHaproxyFile {
         return hopKey;
     }
 
-    Optional<NodeMark> mark() {
+    Optional<HopSecret> mark() {
         return mark;
     }
 

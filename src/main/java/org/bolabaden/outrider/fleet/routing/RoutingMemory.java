@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
@@ -29,7 +29,7 @@ public final class RoutingMemory {
     final PersistentFaults faults;
     final Optional<DiscoveredState> state;
     final StepResults.Kept results;
-    final GoneMemory gone;
+    final GoneNamesState gone;
     final HolderStep holders;
 
     RoutingMemory(
@@ -42,7 +42,7 @@ public final class RoutingMemory {
             PersistentFaults faults,
             Optional<DiscoveredState> state,
             StepResults.Kept results,
-            GoneMemory gone,
+            GoneNamesState gone,
             HolderStep holders) {
         this.labels = labels;
         this.own = own;
@@ -62,7 +62,7 @@ public final class RoutingMemory {
      *
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
-    public static RoutingMemory of(SavedRouting saved, Configuration files, NodeMark mark, Instant now) {
+    public static RoutingMemory of(SavedRouting saved, Configuration files, HopSecret mark, Instant now) {
         Members members = Members.of(files);
         FleetOffers offers = new FleetOffers(
                 saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
@@ -76,7 +76,7 @@ public final class RoutingMemory {
                 PersistentFaults.NONE,
                 Optional.empty(),
                 StepResults.Kept.NONE,
-                GoneMemory.restored(saved.gone()),
+                GoneNamesState.restored(saved.gone()),
                 HolderStep.restored(saved, members.self()));
     }
 

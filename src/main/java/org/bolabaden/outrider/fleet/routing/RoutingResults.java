@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
@@ -102,7 +102,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
             LabelledServices labelled,
             PassthroughRouting passed,
             GoneNames gone) {
-        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
+        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         return steps.of(
                 NameTable.class,
                 List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
@@ -115,12 +115,12 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
 
     /** Returns why names that this node's labels and files ask for have no working router in its Traefik. */
     List<NameFault> labelFaults(HopChoices choices) {
-        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikReading::config);
+        Optional<TraefikConfig> traefik = facts.own().traefik().map(TraefikPollResult::config);
         EntryPoints visitors = choices.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
         List<Container> running =
                 facts.own().docker().map(NodeContainers::running).orElse(List.of());
         List<UserFile> provided =
-                facts.own().traefik().map(TraefikReading::files).orElse(List.of());
+                facts.own().traefik().map(TraefikPollResult::files).orElse(List.of());
         Function<String, List<String>> labelled = prefix -> running.stream()
                 .filter(container -> container.hasLabelBelow(prefix))
                 .map(Container::place)

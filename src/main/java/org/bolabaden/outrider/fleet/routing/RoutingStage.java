@@ -16,13 +16,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.HealthyRoutes;
 import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
 import org.bolabaden.outrider.fleet.discovery.hops.LivenessTarget;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeContact;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.cause.NameFault;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
@@ -88,7 +88,7 @@ public final class RoutingStage implements Stage, CauseSource {
     public record Inputs(
             Supplier<Configuration> files,
             Supplier<PeerFacts> peers,
-            Supplier<NodeContact> contact,
+            Supplier<PeerReachability> contact,
             Supplier<Drains> drains,
             Function<Routing, Map<CopyState.Of, CopyState>> checked,
             Supplier<Optional<String>> authoritiesFault,
@@ -127,7 +127,7 @@ public final class RoutingStage implements Stage, CauseSource {
         RoutingMemory memory = RoutingMemory.of(
                 disk.last(),
                 inputs.files().get(),
-                sources.rendered.mark().orElseGet(NodeMark::random),
+                sources.rendered.mark().orElseGet(HopSecret::random),
                 clock.instant());
         Routing first = FleetRouting.decide(sources.facts(memory, Map.of()), memory);
         first.discovered().stream()
@@ -175,7 +175,7 @@ public final class RoutingStage implements Stage, CauseSource {
         if (sources.areAtRest() && !now.memory().holders.ledger().waits()) {
             worker.mayRest();
         }
-        return Cadence.pause(PACE);
+        return AlignedTicks.pause(PACE);
     }
 
     private void save() {

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.OwnOffers;
+import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
@@ -24,15 +24,15 @@ import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
 import org.bolabaden.outrider.fleet.routing.services.FleetCopies;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.routing.services.ServiceTurns;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
@@ -41,7 +41,8 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
 
     private record Passed(List<PassthroughService> services) {}
 
-    HostOwners owners(HopChoices choices, FleetClaims claims, NodeStates nodes, GoneLedger ledger, Holdings holdings) {
+    HostOwners owners(
+            HopChoices choices, FleetClaims claims, NodeStates nodes, GoneLedger ledger, ElectionOutcome holdings) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
                 HostOwners.class,
@@ -49,7 +50,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                 () -> HostOwners.of(files.registry(), choices.offers(), claims, nodes, ledger, holdings, facts.now()));
     }
 
-    LabelledServices labelled(FleetOffers offers, HostOwners owners, Holdings holdings, GoneLedger ledger) {
+    LabelledServices labelled(FleetOffers offers, HostOwners owners, ElectionOutcome holdings, GoneLedger ledger) {
         KnownContainers known = KnownContainers.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
@@ -64,8 +65,8 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
             NodeMoves moves,
             HopChoices choices,
             HostOwners owners,
-            OwnOffers own,
-            ServiceTurns turns) {
+            LocalRouteOffers own,
+            ActiveCopyAssignment turns) {
         SharedServices.Input known = new SharedServices.Input(
                 moves.offers(), own.containers(), choices.known(), facts.own().authorities(), turns.nodes());
         return steps.of(DiscoveredState.class, List.of(labelled.files(), choices, owners, known, turns), () -> {
@@ -83,7 +84,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
             HostOwners owners,
             LabelledServices labelled,
             HopChoices choices,
-            Holdings holdings) {
+            ElectionOutcome holdings) {
         Set<DrainTarget> drained =
                 facts.drains().all().stream().map(Drain::target).collect(Collectors.toSet());
         Outages outages = new Outages(
@@ -133,7 +134,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
             LabelledServices labelled,
             List<PassthroughService> passed,
             GoneLedger ledger,
-            Holdings holdings) {
+            ElectionOutcome holdings) {
         Set<NodeName> unanswered = facts.peers().unanswered();
         GoneNames before = memory.gone.names().orElse(GoneNames.NONE);
         List<Object> inputs = List.of(

@@ -12,14 +12,14 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
-record UnendableSessionCauses(Configuration running, PassthroughRouting passed, Holdings holdings) {
+record UnendableSessionCauses(Configuration running, PassthroughRouting passed, ElectionOutcome holdings) {
     Stream<Cause> causes(Instant now) {
         return holdings.byPlace().entrySet().stream()
                 .filter(held -> held.getValue().copies().standsIn()

@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Finds out how an HTTP-01 challenge gets through this node's Traefik to Outrider. Pure.
@@ -107,7 +107,7 @@ public record ChallengePath(NodeSettings.Traefik traefik, TraefikConfig running,
     }
 
     private Optional<Redirect> redirect(EntryPoint from) {
-        KeyTree settings = from.definition().at("http", "redirections", "entryPoint");
+        TraefikConfigTree settings = from.definition().at("http", "redirections", "entryPoint");
         String to = settings.at("to").text();
         String scheme = settings.at("scheme").text().equals("http") ? "http" : "https";
         Optional<Integer> port = to.matches(":[0-9]{1,5}")

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -60,7 +60,7 @@ final class HttpsEntryPointSearch {
 
     private static boolean hasCertificates(NodeSettings settings) {
         Stream<Path> ofFleet = ProviderFiles.rendered(settings.templates()).stream()
-                .map(rendered -> rendered.resolveSibling(CertificatePlaces.TRAEFIK_FILE));
+                .map(rendered -> rendered.resolveSibling(CertificatePaths.TRAEFIK_FILE));
         return Stream.concat(ofFleet, ProviderFiles.ofOthers(settings.templates()).stream())
                 .anyMatch(HttpsEntryPointSearch::namesCertificate);
     }

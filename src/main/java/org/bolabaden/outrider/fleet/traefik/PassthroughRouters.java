@@ -141,7 +141,10 @@ public record PassthroughRouters(
                 .map(proof -> new Tcp(
                         "proof:" + proof.getKey(),
                         "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
-                                .formatted(entryPointTest(proof.getKey()), HopRouters.SOURCE, HopRouters.MADE_UP),
+                                .formatted(
+                                        entryPointTest(proof.getKey()),
+                                        LinkTestRouters.SOURCE,
+                                        LinkTestRouters.MADE_UP),
                         PROOF_PRIORITY,
                         proof.getValue(),
                         Optional.empty()));
@@ -178,6 +181,6 @@ public record PassthroughRouters(
                         MISDIRECTED,
                         Map.of(
                                 "ipAllowList",
-                                Map.of("sourceRange", List.of(HopRouters.MADE_UP), "rejectStatusCode", 421)));
+                                Map.of("sourceRange", List.of(LinkTestRouters.MADE_UP), "rejectStatusCode", 421)));
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
@@ -32,7 +32,7 @@ public final class ProviderFiles {
     public static final int DEEPEST = 8;
 
     private static final Set<String> OWN_FILES = Stream.concat(
-                    Stream.of(CertificatePlaces.TRAEFIK_FILE),
+                    Stream.of(CertificatePaths.TRAEFIK_FILE),
                     Stream.of(RouterFile.values()).map(RouterFile::fileName))
             .collect(Collectors.toUnmodifiableSet());
 

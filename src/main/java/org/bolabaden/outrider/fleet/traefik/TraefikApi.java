@@ -19,8 +19,8 @@ import java.util.OptionalInt;
 import java.util.zip.GZIPInputStream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,7 @@ public final class TraefikApi {
 
     /** Returns true if Outrider wrote this router of the API's list. */
     public static boolean isOurs(JsonNode router) {
-        return Router.isOwn(router.path("name").asText(), new KeyTree(router));
+        return Router.isOwn(router.path("name").asText(), new TraefikConfigTree(router));
     }
 
     /**

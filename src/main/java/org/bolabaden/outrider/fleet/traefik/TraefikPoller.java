@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.budget.EdgeSpeed;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.health.budget.EdgeLatency;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
@@ -170,7 +170,7 @@ public final class TraefikPoller implements Stage {
     /** Returns false from the first poll that fails or hangs, long before Traefik counts as down. */
     public boolean answersNow() {
         return health.lastFault().isEmpty()
-                && budget.speed() != EdgeSpeed.STALLED
+                && budget.speed() != EdgeLatency.STALLED
                 && answerDue.filter(Deadline::hasPassed).isEmpty();
     }
 
@@ -263,7 +263,7 @@ public final class TraefikPoller implements Stage {
             return Collections.max(List.of(BETWEEN_QUICK_LOOKS, Duration.ofNanos(System.nanoTime() - beganNanos)));
         }
         Duration pause = resting && settled.hasPassed() && reader.api().isPresent() ? PACE : BETWEEN_LOOKS;
-        return Collections.min(List.of(began.plus(pause).remaining(), Cadence.pause(pause)));
+        return Collections.min(List.of(began.plus(pause).remaining(), AlignedTicks.pause(pause)));
     }
 
     private boolean isAtRest(Configuration now) {

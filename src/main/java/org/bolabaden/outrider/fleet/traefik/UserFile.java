@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.RefusedKeys;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.names.HostName;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -47,7 +47,7 @@ public record UserFile(
         Set<String> defined = new TreeSet<>(read.http().middlewares().keySet());
         defined.addAll(read.http().services().keySet());
         try {
-            KeyTree tree = isToml(path) ? FileAdapter.toml(text) : FileAdapter.yaml(text);
+            TraefikConfigTree tree = isToml(path) ? FileAdapter.toml(text) : FileAdapter.yaml(text);
             return new UserFile(
                     path,
                     hosts,

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.TlsHelloProbe;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.budget.EdgeSpeed;
+import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -103,6 +103,6 @@ final class BackendsByEdge {
         if (greetings.failures() == 1 || (edge.answersLate() && !promptTwin.getAsBoolean())) {
             return ofOwner;
         }
-        return greetings.everPassed() || edge.speed() != EdgeSpeed.PROMPT ? HANGS : ProbeAdvice.ASK;
+        return greetings.everPassed() || edge.speed() != EdgeLatency.PROMPT ? HANGS : ProbeAdvice.ASK;
     }
 }

@@ -77,7 +77,9 @@ final class ContainerAdviser {
     }
 
     boolean isWell(WatchedBackend name) {
-        return health.of(name.backend().id()).filter(KnownResults::isWell).isPresent();
+        return health.of(name.backend().id())
+                .filter(SyntheticCheckResults::isWell)
+                .isPresent();
     }
 
     CheckStreak greetings(WatchedBackend name) {

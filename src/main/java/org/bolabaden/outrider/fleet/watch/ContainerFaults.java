@@ -8,8 +8,8 @@ import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -26,7 +26,7 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
                 OfferedRoute.hostOf(name.route()),
                 Optional.of(name.backend().id().service().value()),
                 new StepFault(
-                        VisitorStep.CONTAINER,
+                        RequestPathStep.CONTAINER,
                         symptom.kind().word(),
                         "a container that Traefik cannot use",
                         why(),

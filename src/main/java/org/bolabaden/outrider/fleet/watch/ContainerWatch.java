@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.probe.EdgeCharge;
+import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -64,7 +64,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final ReportedRoutes reported = new ReportedRoutes(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
 
-    private final CopyGate gate;
+    private final UnreadyCopyFilter gate;
     private final ContainerAdviser adviser;
     private List<WatchedBackend> copies = List.of();
     private @Nullable EarlyChecks looks;
@@ -96,7 +96,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         this.peers = peers;
         this.publisher = publisher;
         this.adviser = new ContainerAdviser(edges, own, health);
-        this.gate = new CopyGate(
+        this.gate = new UnreadyCopyFilter(
                 id -> health.of(id)
                         .filter(known -> known.state().status() == BackendVerdict.Status.UP)
                         .isPresent(),
@@ -206,34 +206,34 @@ public final class ContainerWatch implements ProbeListener, Stage {
         // Only a new request shows that a symptom is over.
         boolean asked = doubted || symptoms.containsKey(backend.id());
         Optional<ProbeResult> known =
-                KnownResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
+                SyntheticCheckResults.of(advice, before.get(), adviser.greetings(name), asked, Instant.now());
         if (known.isEmpty()) {
             own.asking(name);
             return Optional.empty();
         }
-        Duration delay = judged(name, KnownResults.byRoundTrip(known.get(), false));
+        Duration delay = judged(name, SyntheticCheckResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
         return Optional.of(advice instanceof ProbeAdvice.Dead ? delay : edges.onBeat(resting, Instant.now()));
     }
 
     @Override
-    public Optional<EdgeCharge> charge(Backend backend, boolean doubted) {
+    public Optional<CheckBudgetCharge> charge(Backend backend, boolean doubted) {
         Optional<EdgeBudget> budget = edges.budgets().at(backend.address());
         if (budget.isEmpty()
                 || EdgeWatcher.owns(backend)
                 || backend.id().service().equals(OwnContainers.SERVICE)) {
             return Optional.empty();
         }
-        return Optional.of(new EdgeCharge(budget.get(), urgency(backend.id(), doubted, budget.get())));
+        return Optional.of(new CheckBudgetCharge(budget.get(), urgency(backend.id(), doubted, budget.get())));
     }
 
-    private synchronized EdgeCharge.Urgency urgency(BackendId id, boolean doubted, EdgeBudget budget) {
+    private synchronized CheckBudgetCharge.Urgency urgency(BackendId id, boolean doubted, EdgeBudget budget) {
         WatchedBackend name = names.get(id);
         return health.of(id)
                 .map(known -> name == null
                         ? CheckUrgency.ofWritten(known.state(), budget.answersLate())
                         : CheckUrgency.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
-                .orElse(EdgeCharge.Urgency.FIRST);
+                .orElse(CheckBudgetCharge.Urgency.FIRST);
     }
 
     @Override
@@ -259,10 +259,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
                     .forEach(port -> looks().engine().probeSoon(new BackendId(OwnContainers.SERVICE, port)));
         }
         boolean waking = own.sleeps(name) && SleepDetector.isHeld(result);
-        ProbeResult seen = KnownResults.byRoundTrip(result, waking);
+        ProbeResult seen = SyntheticCheckResults.byRoundTrip(result, waking);
         if (result.passed() && own.advice(name) instanceof ProbeAdvice.Dead(FailureReason why)) {
             seen = health.of(backend.id())
-                    .map(known -> KnownResults.failed(why, known, result.at()))
+                    .map(known -> SyntheticCheckResults.failed(why, known, result.at()))
                     .orElse(seen);
         }
         return judged(name, seen);
@@ -284,7 +284,8 @@ public final class ContainerWatch implements ProbeListener, Stage {
 
     private Duration throughGate(Backend backend, ProbeResult result) {
         ProbeResult counted = gate.overrule(backend.id(), result)
-                .flatMap(why -> health.of(backend.id()).map(known -> KnownResults.failed(why, known, result.at())))
+                .flatMap(why ->
+                        health.of(backend.id()).map(known -> SyntheticCheckResults.failed(why, known, result.at())))
                 .orElse(result);
         Duration delay = judge.onResult(backend, counted);
         recheck(gate.judged(backend.id(), counted, Instant.now()));

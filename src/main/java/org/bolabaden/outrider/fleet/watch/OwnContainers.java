@@ -109,8 +109,8 @@ final class OwnContainers {
                 .orElse(name.gone() ? ProbeAdvice.GONE : ProbeAdvice.ASK);
     }
 
-    private OwnerRules rules(WatchedBackend name, OwnContainer own) {
-        return new OwnerRules(
+    private PassiveContainerHealth rules(WatchedBackend name, OwnContainer own) {
+        return new PassiveContainerHealth(
                 name.isAsked() ? own : own.shielded(),
                 own.ports().stream().map(this::streak).toList(),
                 sleep(name));

@@ -149,15 +149,15 @@ public final class EdgeBudget {
 
     /** Returns true if the edge answers late or not at all, which explains a request that got no answer. */
     public synchronized boolean isBehind() {
-        return answersLate() || speed() == EdgeSpeed.STALLED;
+        return answersLate() || speed() == EdgeLatency.STALLED;
     }
 
-    public synchronized EdgeSpeed speed() {
+    public synchronized EdgeLatency speed() {
         if (answersLate() && lateAnswers >= LATE_ANSWERS_UNTIL_SLOW) {
-            return EdgeSpeed.SLOW;
+            return EdgeLatency.SLOW;
         }
         boolean unanswered = lastTimeout - lastAnswer > 0 && nanoTime.getAsLong() - lastTimeout < MEMORY;
-        return unanswered && !unreachable ? EdgeSpeed.STALLED : EdgeSpeed.PROMPT;
+        return unanswered && !unreachable ? EdgeLatency.STALLED : EdgeLatency.PROMPT;
     }
 
     private void shrink(long waited, long now) {

@@ -57,7 +57,7 @@ public final class EdgeBudgets {
     /** Returns the nodes whose Traefik is slow. */
     public Set<NodeName> slow() {
         return byNode.keySet().stream()
-                .filter(node -> of(node).speed() == EdgeSpeed.SLOW)
+                .filter(node -> of(node).speed() == EdgeLatency.SLOW)
                 .collect(Collectors.toSet());
     }
 }

@@ -30,7 +30,7 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.weights.Balancing;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -208,7 +208,7 @@ public final class OutlierStage implements Stage, CauseSource {
             return PACE.dividedBy(2);
         }
 
-        return Cadence.pause(PACE);
+        return AlignedTicks.pause(PACE);
     }
 
     private static boolean isSite(BackendsInRotation.@Nullable Members service) {

@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
@@ -338,7 +338,7 @@ public final class PrimaryStage implements Stage, CauseSource {
         if (isAtRest()) {
             worker.mayRest();
         }
-        return inForce.urgent().isEmpty() ? Cadence.pause(CALM) : URGENT;
+        return inForce.urgent().isEmpty() ? AlignedTicks.pause(CALM) : URGENT;
     }
 
     /** Returns true if answers keep all timeouts running, and no warning waits for its time. */

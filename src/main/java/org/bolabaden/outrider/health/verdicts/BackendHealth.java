@@ -75,7 +75,7 @@ public record BackendHealth(
         record Unpassed() implements State {}
 
         /**
-         * The backend stays in rotation although enough checks timed out ({@link BusyWatch}).
+         * The backend stays in rotation although enough checks timed out ({@link BusyBackendDetector}).
          *
          * @param proven false while it has given no sign of life
          */
@@ -241,7 +241,7 @@ public record BackendHealth(
         if (served && rules.credit().excuses(result)) {
             return moved(state.excused(rules.thresholds()), Optional.empty(), result, finished, rules);
         }
-        boolean stillSilent = state instanceof State.Busy && BusyWatch.isLate(result);
+        boolean stillSilent = state instanceof State.Busy && BusyBackendDetector.isLate(result);
         State next = stillSilent ? new State.Down() : state.next(result.passed(), rules.thresholds());
         Optional<TimeoutStreak> streak = Optional.empty();
         if (rules.guarded() && state.status() == BackendVerdict.Status.UP && ReachabilityEvidence.silent(result)) {
@@ -313,8 +313,11 @@ public record BackendHealth(
         FlapPenalty.Step step = FlapPenalty.Step.of(state, next);
         return switch (step) {
             case NEAR_MISS ->
-                BusyWatch.isLate(result) || last.filter(BusyWatch::isLate).isPresent() ? FlapPenalty.Step.NONE : step;
-            case FELL -> BusyWatch.isLate(result) ? FlapPenalty.Step.PAUSED : step;
+                BusyBackendDetector.isLate(result)
+                                || last.filter(BusyBackendDetector::isLate).isPresent()
+                        ? FlapPenalty.Step.NONE
+                        : step;
+            case FELL -> BusyBackendDetector.isLate(result) ? FlapPenalty.Step.PAUSED : step;
             case ROSE -> hangs() ? FlapPenalty.Step.afterHang(Duration.between(verdict.since(), now)) : step;
             default -> step;
         };

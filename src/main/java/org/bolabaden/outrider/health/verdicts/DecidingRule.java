@@ -12,7 +12,7 @@ public enum DecidingRule implements LowerCaseEnum {
     RISE,
     /** The backend flaps: see {@link FlapPenalty}. */
     FLAP,
-    /** The backend's checks time out, but it is alive: see {@link BusyWatch}. */
+    /** The backend's checks time out, but it is alive: see {@link BusyBackendDetector}. */
     BUSY,
     /** One passed check brought the backend back, because its peers are busy. */
     NEEDED,

@@ -51,8 +51,8 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final Consumer<BackendVerdictChange> listener;
     private final ReachabilityCheck reachability;
     private final CheckPacing pacing;
-    private final IsolationWatch watch;
-    private final BusyWatch busyWatch;
+    private final OwnPartitionDetector watch;
+    private final BusyBackendDetector busyWatch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
     private final AtomicLong statusChanges = new AtomicLong();
@@ -107,15 +107,15 @@ public final class HealthTracker implements ProbeListener, Stage {
             Consumer<BackendVerdictChange> listener,
             ReachabilityCheck reachability,
             CheckPacing pacing,
-            ExtraChecks extra) {
+            OnDemandChecks extra) {
         this.judgement = judgement;
         this.clock = clock;
         this.random = random;
         this.listener = listener;
         this.reachability = reachability;
         this.pacing = pacing;
-        this.busyWatch = new BusyWatch(extra, clock, health);
-        this.watch = new IsolationWatch(reachability);
+        this.busyWatch = new BusyBackendDetector(extra, clock, health);
+        this.watch = new OwnPartitionDetector(reachability);
     }
 
     /** Sets the backends that are judged. Those that stay keep their health; new ones start unverified. */
@@ -370,7 +370,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /** Returns the isolation if this node seems to be cut off, else empty. */
-    public Optional<Isolation> isolation() {
+    public Optional<SuspectedPartition> isolation() {
         return watch.isolation();
     }
 

@@ -26,8 +26,8 @@ public interface ReachabilityCheck {
     void ask();
 
     /** Called when this node begins to seem cut off. */
-    void isolated(Isolation isolation);
+    void isolated(SuspectedPartition isolation);
 
     /** Called when this node no longer seems cut off. */
-    void ended(Isolation isolation, String why);
+    void ended(SuspectedPartition isolation, String why);
 }

@@ -114,12 +114,12 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
     }
 
     @Override
-    public void isolated(Isolation isolation) {
+    public void isolated(SuspectedPartition isolation) {
         events.emit(Event.error("isolated").reason(isolation.reason()));
     }
 
     @Override
-    public void ended(Isolation isolation, String why) {
+    public void ended(SuspectedPartition isolation, String why) {
         events.emit(Event.info("isolation_ended").reason(why).took(Duration.between(isolation.since(), Instant.now())));
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.api;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.api.json.StatusJson;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -76,7 +76,10 @@ class HealthChecks {
                 .withData("isolated", stages.health().isolation().isPresent())
                 .withData(
                         "reason",
-                        stages.health().isolation().map(Isolation::reason).orElse(""))
+                        stages.health()
+                                .isolation()
+                                .map(SuspectedPartition::reason)
+                                .orElse(""))
                 .build();
     }
 

@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.Admission;
-import org.bolabaden.outrider.fleet.peers.CheckNotices;
+import org.bolabaden.outrider.fleet.peers.CheckCountReports;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
@@ -95,7 +95,7 @@ public class PeersResource {
         }
         NodeReport own = stages.report();
         visitor.requireMeans(own.node());
-        Optional.ofNullable(request.getHeader(CheckNotices.HEADER))
+        Optional.ofNullable(request.getHeader(CheckCountReports.HEADER))
                 .ifPresent(stages.peers().checkNotices()::heard);
         Written now = written(Optional.ofNullable(request.getHeader(PeerExchange.ABOUT))
                 .map(this::heardOf)
@@ -145,6 +145,6 @@ public class PeersResource {
     }
 
     private static String tag(byte[] bytes, NodeReport view) {
-        return WaitingPeers.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
+        return PeerLongPolls.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
     }
 }

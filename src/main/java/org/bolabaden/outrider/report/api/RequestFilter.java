@@ -54,9 +54,9 @@ class RequestFilter {
     private final Listener listener;
     private final Callers callers;
     private final ReadAccess readers;
-    private final WaitingPeers peers;
+    private final PeerLongPolls peers;
 
-    RequestFilter(Listener listener, Callers callers, ReadAccess readers, WaitingPeers peers) {
+    RequestFilter(Listener listener, Callers callers, ReadAccess readers, PeerLongPolls peers) {
         this.readers = readers;
         this.peers = peers;
         this.callers = callers;

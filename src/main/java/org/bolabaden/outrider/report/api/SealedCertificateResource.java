@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
-import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -46,16 +46,16 @@ public class SealedCertificateResource {
     @APIResponse(responseCode = "200", description = "The sealed certificate")
     @APIResponse(responseCode = "404", description = "This node shares no such certificate")
     public String sealed(@Context HttpServerRequest request, @PathParam("fingerprint") String fingerprint) {
-        String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
+        String askersKey = Objects.requireNonNullElse(request.getHeader(EncryptedKeyExchange.HEADER), "");
         PeerAuthentication.Proven asked =
-                authentication.admitProof(request, Seal.keyOf(token(), fingerprint, askersKey));
+                authentication.admitProof(request, EncryptedKeyExchange.keyOf(token(), fingerprint, askersKey));
         String text = stages.certificates()
                 .textForPeer(fingerprint)
                 .orElseThrow(() -> new NotFoundException("this node holds no certificate with that fingerprint"));
         try {
-            return new Seal().close(text, asked.key(), asked.question(), askersKey);
+            return new EncryptedKeyExchange().close(text, asked.key(), asked.question(), askersKey);
         } catch (GeneralSecurityException unusable) {
-            throw new BadRequestException(Seal.HEADER + " is not an X25519 key");
+            throw new BadRequestException(EncryptedKeyExchange.HEADER + " is not an X25519 key");
         }
     }
 

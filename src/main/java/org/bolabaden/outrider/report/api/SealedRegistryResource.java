@@ -13,8 +13,8 @@ import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
+import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
-import org.bolabaden.outrider.fleet.peers.proof.Seal;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** Hands the files of the registry to a peer. They are sealed, because they may have the hashes of passwords. */
-@Path(Seal.REGISTRY)
+@Path(EncryptedKeyExchange.REGISTRY)
 @Tag(name = "Peers Resource")
 public class SealedRegistryResource {
     private final Stages stages;
@@ -43,15 +43,16 @@ public class SealedRegistryResource {
     @APIResponse(responseCode = "200", description = "The sealed files")
     @APIResponse(responseCode = "404", description = "This node does not share services.yaml")
     public String edition(@Context HttpServerRequest request) {
-        String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
-        PeerAuthentication.Proven asked =
-                authentication.admitProof(request, Seal.keyOf(token(), Seal.REGISTRY, askersKey));
+        String askersKey = Objects.requireNonNullElse(request.getHeader(EncryptedKeyExchange.HEADER), "");
+        PeerAuthentication.Proven asked = authentication.admitProof(
+                request, EncryptedKeyExchange.keyOf(token(), EncryptedKeyExchange.REGISTRY, askersKey));
         try {
-            return new Seal().close(stages.editions().textForPeer(), asked.key(), asked.question(), askersKey);
+            return new EncryptedKeyExchange()
+                    .close(stages.editions().textForPeer(), asked.key(), asked.question(), askersKey);
         } catch (IOException unreadable) {
             throw new NotFoundException("this node cannot read its copy of services.yaml in state_dir");
         } catch (GeneralSecurityException unusable) {
-            throw new BadRequestException(Seal.HEADER + " is not an X25519 key");
+            throw new BadRequestException(EncryptedKeyExchange.HEADER + " is not an X25519 key");
         }
     }
 

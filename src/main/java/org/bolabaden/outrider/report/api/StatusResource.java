@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 import org.bolabaden.outrider.report.api.json.DnsJson;
@@ -29,7 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RegisterForReflection(
         targets = {
             PropertyNamingStrategies.SnakeCaseStrategy.class,
-            Isolation.class,
+            SuspectedPartition.class,
             MinReplicas.class,
             Proxies.Out.class
         })

@@ -97,7 +97,7 @@ final class CertificateWatch {
         return now.isBefore(validFrom) || now.isAfter(validUntil);
     }
 
-    private void narrowValidity(ShownChain faultless) {
+    private void narrowValidity(PresentedChain faultless) {
         X509Certificate leaf = faultless.chain().getFirst();
         validFrom = Collections.max(List.of(validFrom, leaf.getNotBefore().toInstant()));
         validUntil = Collections.min(List.of(validUntil, leaf.getNotAfter().toInstant()));
@@ -114,7 +114,7 @@ final class CertificateWatch {
         for (HttpsName name : served) {
             Target target = name.target();
             Optional<Handshakes.Result> result = handshakes.of(target);
-            Optional<ShownChain> shown = result.flatMap(Handshakes.Result::shown);
+            Optional<PresentedChain> shown = result.flatMap(Handshakes.Result::shown);
             if (shown.isEmpty()) {
                 continue;
             }
@@ -134,7 +134,7 @@ final class CertificateWatch {
         faultless = good;
     }
 
-    private Optional<ShownChain> faultlessChain(Target target) {
+    private Optional<PresentedChain> faultlessChain(Target target) {
         return faultless.contains(target) ? handshakes.of(target).flatMap(Handshakes.Result::shown) : Optional.empty();
     }
 }

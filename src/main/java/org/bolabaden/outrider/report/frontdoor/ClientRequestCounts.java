@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.util.HashMap;
 import java.util.Map;
 import org.bolabaden.outrider.fleet.traefik.RouterResults;
-import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
 /**
@@ -44,7 +44,7 @@ record ClientRequestCounts(long served, long failed, long refused) {
             return NONE;
         }
         int failed = answer.status() >= 500 ? 1 : 0;
-        return proxy.equals(Facts.HAPROXY)
+        return proxy.equals(VerdictInput.HAPROXY)
                 ? new ClientRequestCounts(answer.followed().size() + 1L - failed, failed)
                 : ofTraefik(
                         answer.kind() == SiteProbeResult.Kind.SILENT ? RouterResults.ABANDONED : answer.status(), 1);

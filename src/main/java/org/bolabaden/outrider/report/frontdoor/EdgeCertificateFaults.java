@@ -16,7 +16,7 @@ final class EdgeCertificateFaults {
      *
      * @param missing the names that have lacked the fleet's certificate for long enough
      */
-    static List<CertificateFault> of(EdgeView view, Set<String> missing) {
+    static List<CertificateFault> of(ServedCertificatesView view, Set<String> missing) {
         Stream<CertificateFault> ending =
                 view.endingSoon().stream().map(certificate -> ending(certificate, view.now()));
         Stream<CertificateFault> ignored =
@@ -28,11 +28,11 @@ final class EdgeCertificateFaults {
      * Returns the text that identifies a certificate in a reported fault. It does not change at expiry, so that
      * "expires soon" and "has expired" are one fault.
      */
-    static String subject(ShownCertificate certificate) {
+    static String subject(PresentedCertificate certificate) {
         return "certificate for " + certificate.names().names().getFirst() + " until " + certificate.notAfter();
     }
 
-    private static CertificateFault ending(ShownCertificate certificate, Instant now) {
+    private static CertificateFault ending(PresentedCertificate certificate, Instant now) {
         boolean over = certificate.isExpired(now);
         long hours = Duration.between(now, certificate.notAfter()).toHours();
         String left =

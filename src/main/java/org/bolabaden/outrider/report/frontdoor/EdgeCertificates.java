@@ -57,20 +57,20 @@ public final class EdgeCertificates {
      * The certificates that the proxy last presented, and the host names for which it has failed to present the fleet's
      * certificate for longer than the grace period.
      */
-    private record Found(EdgeView view, Set<String> missing) {}
+    private record Found(ServedCertificatesView view, Set<String> missing) {}
 
     public EdgeCertificates(FleetCertificates fleet, EventSink events, InstantSource clock) {
         this.fleet = fleet;
         this.clock = clock;
         this.faults = new CertificateFaultLog(events);
-        this.found = new Found(new EdgeView(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
+        this.found = new Found(new ServedCertificatesView(Map.of(), List.of(), List.of(), clock.instant()), Set.of());
     }
 
     /** Follows the configuration in force. The fleet's certificates must have been configured with it already. */
     void configure(Configuration running) {
         NodeSettings settings = running.settings();
-        List<Target> targets = WatchedEdge.of(settings, running.registry())
-                .map(WatchedEdge::targets)
+        List<Target> targets = TlsProbeTarget.of(settings, running.registry())
+                .map(TlsProbeTarget::targets)
                 .orElse(List.of());
         watch(targets, settings.certificates().isPresent());
     }
@@ -112,10 +112,10 @@ public final class EdgeCertificates {
         if (!held.equals(found.view().held())) {
             handshakes.resetRetries();
         }
-        Map<String, EdgeAnswer> answers = new HashMap<>();
+        Map<String, TlsHandshakeResult> answers = new HashMap<>();
         targets.forEach(
                 target -> handshakes.of(target).ifPresent(result -> answers.put(target.host(), result.answer())));
-        EdgeView view = new EdgeView(answers, held, offered(peers), clock.instant());
+        ServedCertificatesView view = new ServedCertificatesView(answers, held, offered(peers), clock.instant());
         found = new Found(view, lasting(view.missing()));
         faults.set(EdgeCertificateFaults.of(view, found.missing()));
         doubtful = targets.stream().filter(target -> view.doubts(target.host())).toList();
@@ -161,13 +161,13 @@ public final class EdgeCertificates {
     }
 
     /** Returns each certificate that the proxy presents, with the names for which it does. */
-    public Map<ShownCertificate, List<String>> shown() {
+    public Map<PresentedCertificate, List<String>> shown() {
         return found.view().shown();
     }
 
     /** Describes the certificate that the proxy last presented for each host. */
     public Map<String, String> described() {
-        Map<String, EdgeAnswer> answers = found.view().answers();
+        Map<String, TlsHandshakeResult> answers = found.view().answers();
         return descriptions.of(List.of(answers), () -> {
             Map<String, String> all = new HashMap<>();
             answers.forEach((host, answer) -> answer.shown()
@@ -181,7 +181,7 @@ public final class EdgeCertificates {
 
     /** Returns true if the proxy last answered for the host with a certificate for other names, or with none. */
     public boolean lacks(String host) {
-        return found.view().answers().get(HostPattern.sample(host)) instanceof EdgeAnswer.HasNone;
+        return found.view().answers().get(HostPattern.sample(host)) instanceof TlsHandshakeResult.HasNone;
     }
 
     public List<CertificateFault> faults() {
@@ -211,17 +211,17 @@ public final class EdgeCertificates {
         meters.gauges(
                 "outrider.edge.certificate.lifetime.seconds",
                 "The whole lifetime of that certificate.",
-                () -> seconds(ShownCertificate::lifetime));
+                () -> seconds(PresentedCertificate::lifetime));
     }
 
     /**
      * Returns one series for each first name. Of two certificates with the same first name, the one that expires first
      * is used.
      */
-    private Map<Tags, Long> seconds(Function<ShownCertificate, Duration> value) {
+    private Map<Tags, Long> seconds(Function<PresentedCertificate, Duration> value) {
         Map<Tags, Long> series = new HashMap<>();
         shown().keySet().stream()
-                .sorted(Comparator.comparing(ShownCertificate::notAfter))
+                .sorted(Comparator.comparing(PresentedCertificate::notAfter))
                 .forEach(one -> series.putIfAbsent(
                         Tags.of("name", one.names().names().getFirst()),
                         value.apply(one).toSeconds()));

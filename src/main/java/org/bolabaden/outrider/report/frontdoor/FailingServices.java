@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -30,7 +30,7 @@ final class FailingServices {
         evidence.stream()
                 .filter(way -> way.metByVisitors()
                         || (way.result() == RouteEvidence.Result.PENDING
-                                && way.step() == VisitorStep.CONTAINER
+                                && way.step() == RequestPathStep.CONTAINER
                                 && failing.contains(way.name())))
                 .forEach(way -> reasons.putIfAbsent(way.name(), way.seen()));
         failing = reasons.keySet();

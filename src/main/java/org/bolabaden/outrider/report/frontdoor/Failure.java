@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.frontdoor;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
@@ -53,9 +53,9 @@ record Failure(
 
     /** Returns the way's evidence with this failure in it. */
     RouteEvidence evidence(ProxyRoute way, RouteEvidence.Result result) {
-        VisitorStep step = answer.hadNoConnection() && !way.is(ProxyRoute.Trait.DIRECT)
-                ? VisitorStep.ROUTER
-                : VisitorStep.CONTAINER;
+        RequestPathStep step = answer.hadNoConnection() && !way.is(ProxyRoute.Trait.DIRECT)
+                ? RequestPathStep.ROUTER
+                : RequestPathStep.CONTAINER;
         return way.known()
                 .shownBy(
                         answer.status() == 0

@@ -28,8 +28,8 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -98,7 +98,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
                 new RoutingWatch(inputs.traefik().allRouters(), inputs.traefik().budget());
         this.edge = edge;
         this.handshakes = new Handshakes(
-                target -> ShownChain.at(target.address(), target.host()),
+                target -> PresentedChain.at(target.address(), target.host()),
                 inputs.traefik().budget(),
                 System::nanoTime);
         this.certificates = new CertificateWatch(handshakes, edge, new BackendCertificates(backends));
@@ -229,9 +229,9 @@ public final class FrontDoorStage implements Stage, CauseSource {
         for (ServedName name : names) {
             routing.secureEntryPoint(name)
                     .map(traefik::get)
-                    .ifPresent(address -> all.add(new HttpsName(name, Facts.TRAEFIK, address)));
+                    .ifPresent(address -> all.add(new HttpsName(name, VerdictInput.TRAEFIK, address)));
             if (name.written() && haproxy.isPresent()) {
-                all.add(new HttpsName(name, Facts.HAPROXY, haproxy.get()));
+                all.add(new HttpsName(name, VerdictInput.HAPROXY, haproxy.get()));
             }
         }
         return all;

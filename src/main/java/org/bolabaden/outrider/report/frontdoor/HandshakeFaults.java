@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.X509TrustManager;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
@@ -33,10 +33,10 @@ final class HandshakeFaults {
      * @param trusted tells whether a known authority has signed the chain
      */
     static Optional<StepFault> of(
-            String proxy, String host, ShownChain shown, Predicate<ShownChain> trusted, Instant now) {
+            String proxy, String host, PresentedChain shown, Predicate<PresentedChain> trusted, Instant now) {
         if (shown.chain().isEmpty()) {
             return Optional.of(new StepFault(
-                    VisitorStep.CERTIFICATE,
+                    RequestPathStep.CERTIFICATE,
                     "no_certificate",
                     "no certificate",
                     proxy + " refuses the TLS handshake",
@@ -46,7 +46,7 @@ final class HandshakeFaults {
         X509Certificate leaf = shown.chain().getFirst();
         if (!HostName.isAddress(host) && !BrowserNameVerifier.covers(leaf, host)) {
             return Optional.of(new StepFault(
-                    VisitorStep.CERTIFICATE,
+                    RequestPathStep.CERTIFICATE,
                     "wrong_certificate",
                     "a certificate for another name",
                     proxy + " shows " + quoted(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
@@ -61,7 +61,7 @@ final class HandshakeFaults {
         Instant until = leaf.getNotAfter().toInstant().truncatedTo(ChronoUnit.SECONDS);
         if (now.isAfter(until)) {
             return Optional.of(new StepFault(
-                    VisitorStep.CERTIFICATE,
+                    RequestPathStep.CERTIFICATE,
                     "expired",
                     "an expired certificate",
                     "the certificate that " + proxy + " presents expired at " + until,
@@ -70,7 +70,7 @@ final class HandshakeFaults {
         }
         return now.isBefore(from)
                 ? Optional.of(new StepFault(
-                        VisitorStep.CERTIFICATE,
+                        RequestPathStep.CERTIFICATE,
                         "not_yet_valid",
                         "a certificate that is not valid yet",
                         "the certificate that " + proxy + " presents is valid only from " + from,
@@ -81,7 +81,7 @@ final class HandshakeFaults {
 
     private static Optional<StepFault> untrusted(String proxy, X509Certificate leaf) {
         return Optional.of(new StepFault(
-                VisitorStep.CERTIFICATE,
+                RequestPathStep.CERTIFICATE,
                 "untrusted",
                 "an untrusted certificate",
                 "the certificate that " + proxy + " shows is signed by "
@@ -96,11 +96,11 @@ final class HandshakeFaults {
     }
 
     /** Returns true if an authority of those files, or else of the system, has signed the chain. Reads the files. */
-    static boolean isTrusted(ShownChain shown, List<Path> files) {
+    static boolean isTrusted(PresentedChain shown, List<Path> files) {
         return files.stream().anyMatch(file -> accepts(Optional.of(file), shown)) || accepts(Optional.empty(), shown);
     }
 
-    private static boolean accepts(Optional<Path> caFile, ShownChain shown) {
+    private static boolean accepts(Optional<Path> caFile, PresentedChain shown) {
         try {
             // With the auth type "UNKNOWN", the JDK checks the key's usage as for TLS 1.3.
             ((X509TrustManager) HostRoots.managers(caFile)[0])

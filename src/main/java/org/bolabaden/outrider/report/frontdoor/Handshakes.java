@@ -36,7 +36,7 @@ final class Handshakes {
     private static final Duration LONGEST_ROUND = Duration.ofMillis(100);
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
-    private final Function<Target, Optional<ShownChain>> proxy;
+    private final Function<Target, Optional<PresentedChain>> proxy;
     private final EdgeBudget budget;
     private final LongSupplier nanoTime;
     private final Map<Target, Result> results = new HashMap<>();
@@ -61,17 +61,24 @@ final class Handshakes {
      * @param confirmed whether a later handshake has shown that the chain lasts
      * @param attempts the number of handshakes in a row with this answer
      */
-    record Result(Optional<ShownChain> shown, EdgeAnswer answer, long at, long since, boolean confirmed, int attempts) {
+    record Result(
+            Optional<PresentedChain> shown,
+            TlsHandshakeResult answer,
+            long at,
+            long since,
+            boolean confirmed,
+            int attempts) {
 
-        private static Result first(Optional<ShownChain> shown, String host, long now) {
-            return new Result(shown, interpret(shown, host).orElseGet(EdgeAnswer.Silent::new), now, now, false, 1);
+        private static Result first(Optional<PresentedChain> shown, String host, long now) {
+            return new Result(
+                    shown, interpret(shown, host).orElseGet(TlsHandshakeResult.Silent::new), now, now, false, 1);
         }
 
-        private Result then(Optional<ShownChain> next, String host, long now) {
+        private Result then(Optional<PresentedChain> next, String host, long now) {
             boolean same = next.equals(shown);
             // Traefik makes its default certificate anew at each change, which must not end a fault and begin it again.
-            boolean reissued = next.flatMap(ShownChain::subject).equals(shown.flatMap(ShownChain::subject));
-            EdgeAnswer nextAnswer = interpret(next, host).orElse(answer);
+            boolean reissued = next.flatMap(PresentedChain::subject).equals(shown.flatMap(PresentedChain::subject));
+            TlsHandshakeResult nextAnswer = interpret(next, host).orElse(answer);
             return new Result(
                     next,
                     nextAnswer,
@@ -81,8 +88,8 @@ final class Handshakes {
                     nextAnswer.equals(answer) ? attempts + 1 : 1);
         }
 
-        private static Optional<EdgeAnswer> interpret(Optional<ShownChain> shown, String host) {
-            return shown.map(chain -> EdgeAnswer.of(chain, host));
+        private static Optional<TlsHandshakeResult> interpret(Optional<PresentedChain> shown, String host) {
+            return shown.map(chain -> TlsHandshakeResult.of(chain, host));
         }
     }
 
@@ -91,7 +98,7 @@ final class Handshakes {
      *
      * @param proxy makes one handshake, and returns empty if the proxy is silent
      */
-    Handshakes(Function<Target, Optional<ShownChain>> proxy, EdgeBudget budget, LongSupplier nanoTime) {
+    Handshakes(Function<Target, Optional<PresentedChain>> proxy, EdgeBudget budget, LongSupplier nanoTime) {
         this.budget = budget;
         this.proxy = proxy;
         this.nanoTime = nanoTime;
@@ -168,14 +175,14 @@ final class Handshakes {
      *
      * @return the chains that are new for their targets
      */
-    Map<Target, ShownChain> run() {
+    Map<Target, PresentedChain> run() {
         long began = nanoTime.getAsLong();
         if (isSampleDue()) {
             lastSample = began;
             nextInTurn().ifPresent(urgent::add);
             waiting.addAll(overdue(began));
         }
-        Map<Target, ShownChain> changed = new HashMap<>();
+        Map<Target, PresentedChain> changed = new HashMap<>();
         while (!(urgent.isEmpty() && waiting.isEmpty()) && mayAsk(began)) {
             Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
             ask(next).ifPresent(chain -> changed.put(next, chain));
@@ -191,7 +198,7 @@ final class Handshakes {
     }
 
     private Optional<Target> nextInTurn() {
-        Map<Optional<ShownChain>, Long> lastSeen = new HashMap<>();
+        Map<Optional<PresentedChain>, Long> lastSeen = new HashMap<>();
         results.values().forEach(one -> lastSeen.merge(one.shown(), one.at(), Math::max));
         return results.entrySet().stream()
                 .min(Comparator.comparingLong((Map.Entry<Target, Result> one) ->
@@ -212,10 +219,10 @@ final class Handshakes {
     }
 
     /** Makes one handshake, and returns the chain if it is new for the target. */
-    private Optional<ShownChain> ask(Target target) {
+    private Optional<PresentedChain> ask(Target target) {
         urgent.remove(target);
         waiting.remove(target);
-        Optional<ShownChain> shown = shared(proxy.apply(target));
+        Optional<PresentedChain> shown = shared(proxy.apply(target));
         long now = nanoTime.getAsLong();
         Result before = results.get(target);
         if (before == null) {
@@ -234,7 +241,7 @@ final class Handshakes {
     }
 
     /** Returns the equal chain that another target has already, so that equal chains share one copy in memory. */
-    private Optional<ShownChain> shared(Optional<ShownChain> shown) {
+    private Optional<PresentedChain> shared(Optional<PresentedChain> shown) {
         return results.values().stream()
                 .map(Result::shown)
                 .filter(shown::equals)

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Finds the routes of services through HAProxy: by the settings where a built-in template makes them, and else by its files. Pure. */
@@ -26,11 +26,11 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
         String backend = haproxy.backends().get(service.name());
         if (!service.ownBinds().isEmpty() && isRendered(service)) {
             // The clients reach the local server itself, which has the port.
-            return Stream.of(ProxyRoute.spared(Facts.HAPROXY, visited.name(), ""));
+            return Stream.of(ProxyRoute.spared(VerdictInput.HAPROXY, visited.name(), ""));
         }
         if (service.isFollowed() && !bearsVisits(service)) {
             // A request would have to guess the host, and a bare connection would reach a database.
-            return Stream.of(ProxyRoute.spared(Facts.HAPROXY, visited.name(), ""));
+            return Stream.of(ProxyRoute.spared(VerdictInput.HAPROXY, visited.name(), ""));
         }
         if (backend == null) {
             return Stream.empty();
@@ -68,7 +68,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
     }
 
     private static ProxyRoute asking(ProbedService visited, SiteProbe visit) {
-        return visited.asking(ProxyRoute.pending(Facts.HAPROXY, visited.name(), visit.host()), visit)
+        return visited.asking(ProxyRoute.pending(VerdictInput.HAPROXY, visited.name(), visit.host()), visit)
                 .passing(RouteDescription.of(List.of(), visited.addresses()));
     }
 
@@ -79,7 +79,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
                         ? connection(visited.service())
                         : request(host, visited.path()))
                 .map(visit -> asking(visited, visit).dependingOn(edited ? haproxy.worker() : 0))
-                .orElseGet(() -> ProxyRoute.spared(Facts.HAPROXY, visited.name(), host));
+                .orElseGet(() -> ProxyRoute.spared(VerdictInput.HAPROXY, visited.name(), host));
     }
 
     /** HAProxy would close a bare connection to a port that is for certain clients, or that chooses its service by TLS. */
@@ -111,7 +111,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
 
     private ProxyRoute handWritten(ProbedService visited, String host, String backend) {
         if (visited.serving().isEmpty()) {
-            return ProxyRoute.pending(Facts.HAPROXY, visited.name(), host);
+            return ProxyRoute.pending(VerdictInput.HAPROXY, visited.name(), host);
         }
         int port = visited.service().port().orElse(0);
         return haproxy.leadingTo(backend).stream()
@@ -126,14 +126,14 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
                 .orElseGet(
                         () -> haproxy.binds().isEmpty()
                                 ? ProxyRoute.of(
-                                        Facts.HAPROXY,
+                                        VerdictInput.HAPROXY,
                                         visited.name(),
                                         host,
                                         Result.UNVERIFIED,
                                         "no client request was seen yet, and Outrider does not know where HAProxy listens",
                                         "Let Outrider read HAProxy's file, and name it in watcher.yaml, as in 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
                                 : ProxyRoute.of(
-                                        Facts.HAPROXY,
+                                        VerdictInput.HAPROXY,
                                         visited.name(),
                                         host,
                                         Result.UNVERIFIED,

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -37,7 +37,7 @@ public final class NameLookups {
     private static final int MISSES_OF_A_FAULT = 2;
     private static final int MAX_NAMES = 10_000;
     private static final StepFault MISSING = new StepFault(
-            VisitorStep.DNS,
+            RequestPathStep.DNS,
             "no_address",
             "no address in DNS",
             "this node's resolver has no A or AAAA record for it, and has one for other names of that domain",

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
  * The route to one host or port through one of this node's proxies, and how to verify it.
@@ -54,7 +54,7 @@ record ProxyRoute(
     static ProxyRoute of(String proxy, String name, String host, Result result, String seen, String next) {
         return new ProxyRoute(
                 proxy,
-                new RouteEvidence(name, host, result, VisitorStep.ROUTER, seen, next, ""),
+                new RouteEvidence(name, host, result, RequestPathStep.ROUTER, seen, next, ""),
                 Optional.empty(),
                 Set.of(),
                 List.of(),

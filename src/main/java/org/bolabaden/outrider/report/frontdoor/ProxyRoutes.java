@@ -14,9 +14,9 @@ import org.bolabaden.outrider.fleet.routing.WantedServices;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 
 /** Lists the routes of all wanted names through this node's proxies. Pure. */
 final class ProxyRoutes {
@@ -83,7 +83,7 @@ final class ProxyRoutes {
                         name,
                         "HAProxy has no backend for it",
                         "Name its backend in haproxy.cfg like the service, or add a template for it to watcher.yaml.")
-                : ProxyRoute.pending(Facts.HAPROXY, name, "");
+                : ProxyRoute.pending(VerdictInput.HAPROXY, name, "");
     }
 
     private static ProxyRoute switchedOff(ProxyRoute way) {

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.health.outliers.SiteErrors;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +68,7 @@ record RouteEvaluator(
         if (failure != null) {
             return !failure.real()
                     && failure.answer().isServerError()
-                    && !(way.is(Trait.UNSURE) && way.proxy().equals(Facts.TRAEFIK));
+                    && !(way.is(Trait.UNSURE) && way.proxy().equals(VerdictInput.TRAEFIK));
         }
         if (way.is(Trait.NEVER_ASKED)
                 || (way.isProbedAtRest() && !requests.unauthorized().allows(ProbeReason.DOUBT))) {
@@ -109,7 +109,7 @@ record RouteEvaluator(
     /** HAProxy's counters take all but errors for served, so they say nothing against other failures. Traefik's count the checks of a route. */
     private boolean servesVisitors(Failure failing, int enough) {
         SiteProbeResult answer = failing.answer();
-        boolean telling = way.proxy().equals(Facts.HAPROXY)
+        boolean telling = way.proxy().equals(VerdictInput.HAPROXY)
                 ? answer.hadNoConnection() || answer.status() >= 500 || (!worked.any() && answer.kind() == Kind.UNCLEAR)
                 : !way.isFrontPage(failing.visit()) || failing.visit().isDirect();
         return telling
@@ -140,7 +140,7 @@ record RouteEvaluator(
                 : way.known()
                         .with(
                                 lost ? Result.FAILED : Result.UNVERIFIED,
-                                VisitorStep.ROUTER,
+                                RequestPathStep.ROUTER,
                                 seen + ", but the service's backend in HAProxy has had no request",
                                 lost ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, last.answer()));
     }
@@ -176,10 +176,10 @@ record RouteEvaluator(
 
     private RouteEvidence pending() {
         return way.known()
-                .with(Result.PENDING, VisitorStep.CONTAINER, "the last request has not been answered yet", "");
+                .with(Result.PENDING, RequestPathStep.CONTAINER, "the last request has not been answered yet", "");
     }
 
     private RouteEvidence plain(Result result, String seen) {
-        return way.known().with(result, VisitorStep.ROUTER, seen, "");
+        return way.known().with(result, RequestPathStep.ROUTER, seen, "");
     }
 }

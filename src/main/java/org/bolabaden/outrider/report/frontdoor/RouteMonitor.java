@@ -27,13 +27,13 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.outliers.SiteErrors;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.report.traffic.OwnChecks;
-import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.observe.LastResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ public final class RouteMonitor {
     public record Inputs(
             Optional<HaproxyFrontends> haproxy,
             TraefikMetrics traefik,
-            OwnChecks counts,
+            HealthCheckCounter counts,
             Supplier<Map<ServiceName, SiteErrors>> errors,
             Supplier<Set<String>> down,
             Runnable changed,
@@ -271,7 +271,7 @@ public final class RouteMonitor {
     }
 
     private ClientRequestCounts countsOf(ProxyRoute way) {
-        return way.proxy().equals(Facts.HAPROXY)
+        return way.proxy().equals(VerdictInput.HAPROXY)
                 ? ClientRequestCounts.of(
                         countedByHaproxy.getOrDefault(way.counters().getFirst(), RequestCounts.NONE))
                 : counterOf(way).map(countedByTraefik::get).orElse(ClientRequestCounts.NONE);
@@ -298,8 +298,8 @@ public final class RouteMonitor {
                         answer.followed().stream().map(_ -> HttpURLConnection.HTTP_MOVED_TEMP),
                         arrived ? Stream.of(answer.status()) : Stream.empty())
                 .forEach(status -> way.serving()
-                        .ifPresent(backend ->
-                                inputs.counts().visited(backend, way.proxy().equals(Facts.HAPROXY), status, each)));
+                        .ifPresent(backend -> inputs.counts()
+                                .visited(backend, way.proxy().equals(VerdictInput.HAPROXY), status, each)));
     }
 
     private void publish(Instant now) {
@@ -310,11 +310,11 @@ public final class RouteMonitor {
             RouteEvidence seen = record.evidence(now);
             all.add(seen);
             doubted.add(
-                    seen.result().passes() && record.way().proxy().equals(Facts.TRAEFIK)
-                            ? seen.with(Result.PENDING, VisitorStep.ROUTER, "Traefik does not answer now", "")
+                    seen.result().passes() && record.way().proxy().equals(VerdictInput.TRAEFIK)
+                            ? seen.with(Result.PENDING, RequestPathStep.ROUTER, "Traefik does not answer now", "")
                             : seen);
             if (seen.result() == Result.FAILED
-                    && seen.step() == VisitorStep.CONTAINER
+                    && seen.step() == RequestPathStep.CONTAINER
                     && record.way().is(ProxyRoute.Trait.OWN_CONTAINER)) {
                 failed.add(new NameFault(
                         seen.host(),

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -44,7 +44,7 @@ record RouterChain(Router router, List<Middleware> middlewares, List<TraefikServ
     }
 
     /** A definition also lists the routers that use the middleware, which are not on this way. */
-    static List<KeyTree> settingsOf(List<Middleware> middlewares) {
+    static List<TraefikConfigTree> settingsOf(List<Middleware> middlewares) {
         return middlewares.stream().map(Middleware::settings).toList();
     }
 

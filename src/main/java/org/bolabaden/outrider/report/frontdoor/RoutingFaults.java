@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -36,7 +36,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
         String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
         if (by.protocol() == Protocol.TCP) {
             return new StepFault(
-                    VisitorStep.ROUTER,
+                    RequestPathStep.ROUTER,
                     "catch_all",
                     "a catch-all in the way",
                     router + " takes every connection at the entry point",
@@ -44,7 +44,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                     true);
         }
         return new StepFault(
-                VisitorStep.ROUTER,
+                RequestPathStep.ROUTER,
                 "catch_all",
                 "a catch-all in the way",
                 router + " comes first with its priority of " + by.priority() + ", and gets the requests",
@@ -65,7 +65,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
 
     private static StepFault disabled(Router router) {
         return new StepFault(
-                VisitorStep.ROUTER,
+                RequestPathStep.ROUTER,
                 "disabled",
                 "a router that Traefik has disabled",
                 "Traefik says: " + PrintableText.line(router.errors(), LONGEST_ERROR),
@@ -76,7 +76,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
     private StepFault notLoaded() {
         if (slow && unreadable.isEmpty()) {
             return new StepFault(
-                    VisitorStep.ROUTER,
+                    RequestPathStep.ROUTER,
                     "not_loaded",
                     "no router in Traefik",
                     "Traefik is slow, and has not loaded " + file + " yet",
@@ -84,7 +84,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                     true);
         }
         return new StepFault(
-                VisitorStep.ROUTER,
+                RequestPathStep.ROUTER,
                 "not_loaded",
                 "no router in Traefik",
                 "Traefik has not loaded " + file
@@ -96,7 +96,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
 
     private StepFault notWritten() {
         return new StepFault(
-                VisitorStep.ROUTER,
+                RequestPathStep.ROUTER,
                 "not_written",
                 "no router in Traefik",
                 "Outrider has written none into " + file,

@@ -72,7 +72,7 @@ record ServedName(
                 .filter(name -> name.shown().equals(name.host()))
                 .map(ServedName::host)
                 .filter(host -> NameSet.isName(host) && host.contains("."))
-                .filter(host -> kept.stream().noneMatch(record -> EdgeView.leadsHere(record, host)))
+                .filter(host -> kept.stream().noneMatch(record -> ServedCertificatesView.leadsHere(record, host)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

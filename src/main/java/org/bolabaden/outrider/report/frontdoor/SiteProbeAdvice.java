@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import org.bolabaden.outrider.health.outliers.SiteErrors;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /** Says what to do about a request that was not answered well. It guesses no cause. */
 final class SiteProbeAdvice {
@@ -22,7 +22,7 @@ final class SiteProbeAdvice {
         return way.known()
                 .with(
                         way.isPort() ? RouteEvidence.Result.PARTLY_FAILED : RouteEvidence.Result.FAILED,
-                        VisitorStep.CONTAINER,
+                        RequestPathStep.CONTAINER,
                         way.isPort()
                                 ? "the server takes connections, but clients keep sending data and get none back"
                                 : "several requests in a row have failed, and none has succeeded since",
@@ -34,7 +34,7 @@ final class SiteProbeAdvice {
         return way.known()
                 .with(
                         RouteEvidence.Result.ERRORS,
-                        VisitorStep.CONTAINER,
+                        RequestPathStep.CONTAINER,
                         "its checks pass, but " + errors.words(),
                         "Look at the application's log, and at what it depends on, such as its database.")
                 .met();

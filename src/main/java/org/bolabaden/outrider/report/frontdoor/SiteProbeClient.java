@@ -166,7 +166,8 @@ final class SiteProbeClient {
                     SiteProbeResult.of(visit, status, exchange::header, status >= 400 ? start(exchange) : ""),
                     exchange.header("Location")
                             .filter(_ -> status / 100 == 3)
-                            .flatMap(location -> Redirects.follow(visit, location, exchange.values("Set-Cookie"))));
+                            .flatMap(location ->
+                                    RedirectFollower.follow(visit, location, exchange.values("Set-Cookie"))));
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -94,10 +94,10 @@ final class SiteProbeQueue {
     private void sendAll() {
         Waiting next = poll(Duration.ZERO);
         while (next != null) {
-            Duration turn =
-                    next.way().proxy().equals(Facts.TRAEFIK) && !next.visit().isDirect()
-                            ? budget.spend(EdgeBudget.Cost.HANDSHAKE)
-                            : Duration.ZERO;
+            Duration turn = next.way().proxy().equals(VerdictInput.TRAEFIK)
+                            && !next.visit().isDirect()
+                    ? budget.spend(EdgeBudget.Cost.HANDSHAKE)
+                    : Duration.ZERO;
             advanced(turn);
             LockSupport.parkNanos(Math.max(turn.toNanos(), APART.toNanos()));
             long began = System.nanoTime();

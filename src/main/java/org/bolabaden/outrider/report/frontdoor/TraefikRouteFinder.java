@@ -27,8 +27,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -76,12 +76,12 @@ final class TraefikRouteFinder {
     Stream<ProxyRoute> of(ProbedService visited) {
         List<String> hosts = visited.hosts().toList();
         return hosts.isEmpty()
-                ? Stream.of(ProxyRoute.spared(Facts.TRAEFIK, visited.name(), ""))
+                ? Stream.of(ProxyRoute.spared(VerdictInput.TRAEFIK, visited.name(), ""))
                 : hosts.stream().map(host -> of(visited, host));
     }
 
     private ProxyRoute of(ProbedService visited, String host) {
-        ProxyRoute waiting = ProxyRoute.pending(Facts.TRAEFIK, visited.name(), host);
+        ProxyRoute waiting = ProxyRoute.pending(VerdictInput.TRAEFIK, visited.name(), host);
         Fate fate = fates.get(List.of(visited.name(), host));
         if (fate == null || visited.serving().isEmpty()) {
             return ownRouter(visited, host)
@@ -106,7 +106,7 @@ final class TraefikRouteFinder {
                 .map(route -> takes(Rule.readOrGuess(route.rule()), host, visited.path()))
                 .orElse(true);
         if (!matches || visited.isNeverAsked()) {
-            ProxyRoute spared = ProxyRoute.spared(Facts.TRAEFIK, visited.name(), host);
+            ProxyRoute spared = ProxyRoute.spared(VerdictInput.TRAEFIK, visited.name(), host);
             return ownRouter(visited, host)
                     .filter(_ -> visited.serving().getFirst().local())
                     .map(router -> through(spared, router, visited).with(Trait.OWN_CONTAINER, true))
@@ -114,12 +114,12 @@ final class TraefikRouteFinder {
         }
         return request(routed.entrance(), host, visited.path())
                 .map(visit -> routed(visited.asking(waiting, visit), visited, routed))
-                .orElseGet(() -> ProxyRoute.spared(Facts.TRAEFIK, visited.name(), host));
+                .orElseGet(() -> ProxyRoute.spared(VerdictInput.TRAEFIK, visited.name(), host));
     }
 
     private static ProxyRoute withoutRouter(String name, String host, String why) {
         return ProxyRoute.of(
-                Facts.TRAEFIK,
+                VerdictInput.TRAEFIK,
                 name,
                 host,
                 Result.FAILED,
@@ -226,9 +226,9 @@ final class TraefikRouteFinder {
             return Stream.of(
                     Optional.ofNullable(passedOn.get(passed.copies().name().toString()))
                             .map(loaded -> loaded
-                                    ? ProxyRoute.spared(Facts.TRAEFIK, name, host)
+                                    ? ProxyRoute.spared(VerdictInput.TRAEFIK, name, host)
                                     : withoutRouter(name, host, "Traefik has no router that passes " + host + " on"))
-                            .orElseGet(() -> ProxyRoute.pending(Facts.TRAEFIK, name, host)));
+                            .orElseGet(() -> ProxyRoute.pending(VerdictInput.TRAEFIK, name, host)));
         }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
@@ -255,7 +255,9 @@ final class TraefikRouteFinder {
                             .or(() -> ofRouter(name, row, router, rules))
                             .ifPresent(way -> byRule.putIfAbsent(router.ruleText(), way.byRouter(router.shortName()))));
         }
-        return byRule.isEmpty() ? Stream.of(ProxyRoute.spared(Facts.TRAEFIK, name, host)) : byRule.values().stream();
+        return byRule.isEmpty()
+                ? Stream.of(ProxyRoute.spared(VerdictInput.TRAEFIK, name, host))
+                : byRule.values().stream();
     }
 
     /** A server that is given by its name is left out, since the name may lead elsewhere in Traefik's network. */
@@ -267,7 +269,7 @@ final class TraefikRouteFinder {
                 .map(TraefikService::servers)
                 .filter(servers -> servers.size() == 1)
                 .flatMap(servers -> address(servers.getFirst()))
-                .map(server -> ProxyRoute.pending(Facts.TRAEFIK, name, host)
+                .map(server -> ProxyRoute.pending(VerdictInput.TRAEFIK, name, host)
                         .asking(SiteProbe.connection(server))
                         .with(Trait.DIRECT, true)
                         .passing(PrintableText.line(
@@ -316,8 +318,9 @@ final class TraefikRouteFinder {
         ProxyRoute way = page.filter(path -> reachable && takes(rule, host, path))
                 .flatMap(path ->
                         request(new RouterTable.Entrance(router.entryPoints().getFirst(), tls), host, path))
-                .map(visit -> ProxyRoute.pending(Facts.TRAEFIK, name, host).asking(visit.following(scope)))
-                .orElseGet(() -> ProxyRoute.spared(Facts.TRAEFIK, name, host));
+                .map(visit ->
+                        ProxyRoute.pending(VerdictInput.TRAEFIK, name, host).asking(visit.following(scope)))
+                .orElseGet(() -> ProxyRoute.spared(VerdictInput.TRAEFIK, name, host));
         return Optional.of(RouterChain.of(router, traefik, chains)
                 .addTo(way, page, scope, false)
                 .with(Trait.NAMED_PAGE, hasNamedPage(router)));

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.time.Deadline;
 final class TrustCache {
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    private final Map<ShownChain, Boolean> trusted = new HashMap<>();
+    private final Map<PresentedChain, Boolean> trusted = new HashMap<>();
     private List<Path> files = List.of();
     private List<FileVersion> versions = List.of();
     private Deadline outdated = Deadline.after(KEPT);
@@ -34,7 +34,7 @@ final class TrustCache {
         return false;
     }
 
-    boolean isTrusted(ShownChain chain) {
+    boolean isTrusted(PresentedChain chain) {
         return trusted.computeIfAbsent(chain, _ -> HandshakeFaults.isTrusted(chain, files));
     }
 }

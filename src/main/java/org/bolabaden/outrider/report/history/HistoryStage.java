@@ -57,16 +57,16 @@ public final class HistoryStage implements Stage {
     private final Worker worker;
     private final StateWriter disk;
     private final Journal journal;
-    private final KeptEvents events;
+    private final EventHistory events;
     private final Uptimes uptimes;
-    private final KeptObservations observations;
+    private final ObservationHistory observations;
     private final ServerSeries series = new ServerSeries();
     private final Map<String, Instant> down;
     private final ReentrantLock writing = new ReentrantLock();
     // The next three fields are guarded by this object's lock.
     private final OpenIncidents open;
     private final List<Incident> unwritten = new ArrayList<>();
-    private final LastMinute traffic = new LastMinute();
+    private final LastMinuteTraffic traffic = new LastMinuteTraffic();
     // The next fields are used only by the thread that writes.
     private SavedOpenIncidents written;
     private Instant uptimeWritten;
@@ -114,8 +114,8 @@ public final class HistoryStage implements Stage {
                 why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
         disk = new StateWriter(log, "a restart would lose recent incidents and uptime");
         journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
-        events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
-        observations = new KeptObservations(directory, observer);
+        events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));
+        observations = new ObservationHistory(directory, observer);
         uptimes = new Uptimes(new UptimeFiles(directory, damaged));
         written = SavedOpenIncidents.read(directory.resolve(OPEN), damaged);
         uptimeWritten = clock.instant();

@@ -51,9 +51,11 @@ final class UptimeFiles {
         this.damaged = damaged;
     }
 
-    Map<String, LastHours> hours() {
-        Map<String, LastHours> all = new HashMap<>();
-        read(directory.resolve(HOURS), (key, numbers) -> LastHours.of(numbers).ifPresent(hours -> all.put(key, hours)));
+    Map<String, LastDayUptime> hours() {
+        Map<String, LastDayUptime> all = new HashMap<>();
+        read(
+                directory.resolve(HOURS),
+                (key, numbers) -> LastDayUptime.of(numbers).ifPresent(hours -> all.put(key, hours)));
         return all;
     }
 
@@ -73,9 +75,9 @@ final class UptimeFiles {
     }
 
     /** Writes the file of the last hours, and the file of the day that contains that hour. */
-    void write(Map<String, LastHours> all, long hour) throws IOException {
-        write(directory.resolve(HOURS), all, LastHours::written);
-        Path day = ofDay(Math.floorDiv(hour, LastHours.DAY));
+    void write(Map<String, LastDayUptime> all, long hour) throws IOException {
+        write(directory.resolve(HOURS), all, LastDayUptime::written);
+        Path day = ofDay(Math.floorDiv(hour, LastDayUptime.DAY));
         boolean isNew = !Files.exists(day);
         write(
                 day,
@@ -105,11 +107,11 @@ final class UptimeFiles {
         return directory.resolve(LocalDate.ofEpochDay(day) + ".gz");
     }
 
-    private static void write(Path file, Map<String, LastHours> all, Function<LastHours, String> numbers)
+    private static void write(Path file, Map<String, LastDayUptime> all, Function<LastDayUptime, String> numbers)
             throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer out = new OutputStreamWriter(new GZIPOutputStream(packed), StandardCharsets.UTF_8)) {
-            for (Map.Entry<String, LastHours> one : new TreeMap<>(all).entrySet()) {
+            for (Map.Entry<String, LastDayUptime> one : new TreeMap<>(all).entrySet()) {
                 out.write(one.getKey() + " " + numbers.apply(one.getValue()) + "\n");
             }
         }

@@ -19,7 +19,7 @@ final class Uptimes {
     private static final long LONGEST_GAP = 60;
 
     private final UptimeFiles files;
-    private final Map<String, LastHours> hours = new HashMap<>();
+    private final Map<String, LastDayUptime> hours = new HashMap<>();
     private volatile Map<String, UptimeFiles.Past> past = Map.of();
     /** The time of the last count, in seconds since 1970; 0 if nothing was read or counted yet. */
     private long counted;
@@ -37,7 +37,7 @@ final class Uptimes {
     }
 
     private static long day(long second) {
-        return second / HOUR / LastHours.DAY;
+        return second / HOUR / LastDayUptime.DAY;
     }
 
     /**
@@ -47,7 +47,7 @@ final class Uptimes {
      */
     void count(Verdict verdict, ToIntFunction<String> micros, Instant now) {
         long second = now.getEpochSecond();
-        Map<String, LastHours> kept = counted == 0 ? files.hours() : Map.of();
+        Map<String, LastDayUptime> kept = counted == 0 ? files.hours() : Map.of();
         if (isAnotherDay(now)) {
             past = files.before(day(second));
         }
@@ -75,7 +75,7 @@ final class Uptimes {
 
     private void add(String key, Condition condition, int seconds, int micros) {
         if (condition != Condition.UNKNOWN && condition != Condition.PLANNED) {
-            hours.computeIfAbsent(key, any -> new LastHours())
+            hours.computeIfAbsent(key, any -> new LastDayUptime())
                     .add(counted / HOUR, seconds, condition == Condition.DOWN, micros);
         }
     }
@@ -88,7 +88,7 @@ final class Uptimes {
 
     Uptime of(String key, Instant now) {
         synchronized (hours) {
-            return Objects.requireNonNullElseGet(hours.get(key), LastHours::new)
+            return Objects.requireNonNullElseGet(hours.get(key), LastDayUptime::new)
                     .uptime(now.getEpochSecond() / HOUR, past.getOrDefault(key, UptimeFiles.Past.NONE));
         }
     }

@@ -9,14 +9,14 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.advice.ListenAdvice;
-import org.bolabaden.outrider.config.registry.load.advice.OwnPortWarning;
+import org.bolabaden.outrider.config.registry.load.advice.PortConflictWarning;
 import org.bolabaden.outrider.config.registry.load.advice.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.HeldChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -97,7 +97,10 @@ final class ConfigurationCauses {
                 && stages.actual().isEmpty()
                 && stages.haproxy().filter(HaproxyStage::isSilent).isEmpty()) {
             found.causes.add(NotReadyCauses.waiting(
-                    Facts.HAPROXY, "HAProxy has not answered yet", "its runtime socket has not been read yet", now));
+                    VerdictInput.HAPROXY,
+                    "HAProxy has not answered yet",
+                    "its runtime socket has not been read yet",
+                    now));
         }
         stages.services().services().values().forEach(found::addOwnPort);
         found.causes.addAll(ClosedPorts.causes(
@@ -171,7 +174,7 @@ final class ConfigurationCauses {
         if (service.primary().isEmpty()) {
             return;
         }
-        OwnPortWarning.of(service)
+        PortConflictWarning.of(service)
                 .ifPresent(why -> causes.add(Cause.ofService(
                         CauseKind.OWN_PORT,
                         service.name().value(),

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
-import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -47,11 +47,11 @@ record DnsAdvice(Stages stages, NodeName self) {
 
     private boolean hasDeadEdge(NodeName node, Peers fleet) {
         return node.equals(self)
-                ? !fleet.members().isEmpty() && stages.deadProxies().containsKey(Facts.TRAEFIK)
+                ? !fleet.members().isEmpty() && stages.deadProxies().containsKey(VerdictInput.TRAEFIK)
                 : fleet.of(node)
                         .filter(Peer::up)
                         .flatMap(Peer::view)
-                        .filter(view -> view.deadProxies().containsKey(Facts.TRAEFIK))
+                        .filter(view -> view.deadProxies().containsKey(VerdictInput.TRAEFIK))
                         .isPresent();
     }
 

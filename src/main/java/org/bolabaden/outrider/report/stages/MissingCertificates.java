@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -61,7 +61,7 @@ record MissingCertificates(
 
     private StepFault failed(String host, Failure failure) {
         return new StepFault(
-                VisitorStep.CERTIFICATE,
+                RequestPathStep.CERTIFICATE,
                 "order_failed",
                 lacks.test(host) ? "no certificate" : "a certificate whose request fails",
                 "the certificate request failed on " + failure.node() + ": " + failure.reason(),
@@ -85,7 +85,7 @@ record MissingCertificates(
 
     private static StepFault withoutWildcard(Order order) {
         return new StepFault(
-                VisitorStep.CERTIFICATE,
+                RequestPathStep.CERTIFICATE,
                 "not_ordered",
                 "no certificate",
                 order.state(),
@@ -98,7 +98,7 @@ record MissingCertificates(
         String state = order.state().isEmpty() ? "the fleet is requesting one" : order.state();
         boolean usual = strayAddresses.isEmpty();
         return new StepFault(
-                VisitorStep.CERTIFICATE,
+                RequestPathStep.CERTIFICATE,
                 StepFault.AWAITED,
                 "no certificate yet",
                 usual
@@ -114,7 +114,7 @@ record MissingCertificates(
 
     private static StepFault notOrdered() {
         return new StepFault(
-                VisitorStep.CERTIFICATE,
+                RequestPathStep.CERTIFICATE,
                 "not_ordered",
                 "no certificate",
                 "the proxy shows its default certificate for the name, and Outrider requests none",

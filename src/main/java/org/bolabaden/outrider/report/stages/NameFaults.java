@@ -29,12 +29,12 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.CheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
@@ -45,7 +45,7 @@ final class NameFaults {
     private final Map<BackendId, BackendHealth> health;
     private final EventSilences planned;
     private final NodeName self;
-    private final List<Facts.OfName> ofOwners;
+    private final List<VerdictInput.OfName> ofOwners;
     private @Nullable Map<String, List<Service>> servicesByHost;
 
     NameFaults(Stages stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
@@ -55,20 +55,21 @@ final class NameFaults {
         this.planned = planned;
         this.self = stages.services().nameOf(stages.settings().node());
         this.ofOwners = Stream.concat(
-                        ofOwner(self, OwnFaults.of(stages)),
+                        ofOwner(self, LocalContainerFaults.of(stages)),
                         peers().flatMap(peer -> ofOwner(
                                 peer.node(), peer.view().map(NodeReport::faults).orElse(List.of()))))
                 .toList();
     }
 
     /** Returns what the own proxies and Docker's health checks were seen to hold against a name. */
-    List<Facts.OfName> seen() {
-        return Stream.concat(here(stages.frontDoor().faults().stream()), reported(OwnFaults.UNHEALTHY::equals))
+    List<VerdictInput.OfName> seen() {
+        return Stream.concat(
+                        here(stages.frontDoor().faults().stream()), reported(LocalContainerFaults.UNHEALTHY::equals))
                 .toList();
     }
 
     /** Returns the requests that peers have sent to their own containers in vain. A silent peer keeps its last word. */
-    List<Facts.OfName> failedAtOwners() {
+    List<VerdictInput.OfName> failedAtOwners() {
         return stages.peers().fleet().members().stream()
                 .flatMap(peer ->
                         ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
@@ -77,11 +78,12 @@ final class NameFaults {
     }
 
     /** Returns what the finders of this node and of its peers have worked out. */
-    List<Facts.OfName> found() {
+    List<VerdictInput.OfName> found() {
         return Stream.of(
                         here(stages.frontDoor().lookups().faults().stream()),
                         here(ofOrders()),
-                        reported(kind -> !kind.equals(OwnFaults.UNHEALTHY) && !kind.equals(RouteEvidence.KIND)),
+                        reported(kind ->
+                                !kind.equals(LocalContainerFaults.UNHEALTHY) && !kind.equals(RouteEvidence.KIND)),
                         peers().flatMap(this::ofPeer))
                 .flatMap(Function.identity())
                 .toList();
@@ -91,11 +93,11 @@ final class NameFaults {
         return stages.peers().fleet().members().stream().filter(Peer::up);
     }
 
-    private Stream<Facts.OfName> reported(Predicate<String> kind) {
+    private Stream<VerdictInput.OfName> reported(Predicate<String> kind) {
         return ofOwners.stream().filter(name -> kind.test(name.fault().kind()));
     }
 
-    private Stream<Facts.OfName> here(Stream<NameFault> faults) {
+    private Stream<VerdictInput.OfName> here(Stream<NameFault> faults) {
         Set<String> ended = PlannedRouting.of(plan).gone().ended().values().stream()
                 .map(gone -> gone.name().host())
                 .collect(Collectors.toSet());
@@ -111,7 +113,7 @@ final class NameFaults {
     private Stream<NameFault> ofOrders() {
         Map<String, NameFault> refused = new TreeMap<>();
         stages.frontDoor().faults().stream()
-                .filter(name -> name.fault().step() == VisitorStep.CERTIFICATE)
+                .filter(name -> name.fault().step() == RequestPathStep.CERTIFICATE)
                 .forEach(name -> refused.put(name.host(), name));
         Set<String> failing = new TreeSet<>();
         health.forEach((backend, known) -> {
@@ -152,7 +154,7 @@ final class NameFaults {
                         .isPresent();
     }
 
-    private Stream<Facts.OfName> ofPeer(Peer peer) {
+    private Stream<VerdictInput.OfName> ofPeer(Peer peer) {
         return peer.view().stream()
                 .flatMap(report -> ofOwner(
                         peer.node(),
@@ -161,7 +163,7 @@ final class NameFaults {
     }
 
     /** A node's containers may be stopped while it is drained, so their faults count only afterwards. */
-    private Stream<Facts.OfName> ofOwner(NodeName node, List<NameFault> faults) {
+    private Stream<VerdictInput.OfName> ofOwner(NodeName node, List<NameFault> faults) {
         if (planned.reason(node).isPresent()) {
             return Stream.empty();
         }
@@ -206,7 +208,7 @@ final class NameFaults {
                 OfferedRoute.hostOf(name.route()),
                 Optional.of(backend.id().service().value()),
                 new StepFault(
-                        VisitorStep.HOP,
+                        RequestPathStep.HOP,
                         "no_connection",
                         "a container on " + backend.node() + " that this node does not reach",
                         backend.node()
@@ -218,8 +220,8 @@ final class NameFaults {
                         false));
     }
 
-    private Facts.OfName at(NodeName node, NameFault fault) {
-        return new Facts.OfName(
+    private VerdictInput.OfName at(NodeName node, NameFault fault) {
+        return new VerdictInput.OfName(
                 fault,
                 node.value(),
                 concerned(fault).stream().map(service -> service.name().value()).toList());

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -62,7 +62,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
         return fault(
                 backend,
                 new StepFault(
-                        VisitorStep.HOP,
+                        RequestPathStep.HOP,
                         "closed_port",
                         "a port on " + backend.node() + " that this node does not reach",
                         backend.node() + " reaches the container at " + backend.address()
@@ -98,7 +98,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
         return Optional.of(fault(
                 backend,
                 new StepFault(
-                        VisitorStep.CONTAINER,
+                        RequestPathStep.CONTAINER,
                         "other_address",
                         "a port that is published at another address",
                         container.place() + " on " + backend.node() + " publishes its port at "

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.traefik.RunningTraefik;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
-import org.bolabaden.outrider.config.distribution.editions.EditionStage;
+import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -44,7 +44,7 @@ import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.probe.RecentChecks;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
@@ -55,8 +55,8 @@ import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.traffic.RequestCounter;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.Heartbeat;
@@ -76,7 +76,7 @@ public record Stages(
         Instant started,
         EventLog events,
         DistributionStage distribution,
-        EditionStage editions,
+        RegistryReplicationStage editions,
         RegistryStage registry,
         RoutingStage discovery,
         RecentChecks recentChecks,
@@ -177,8 +177,8 @@ public record Stages(
     /** Returns this node's proxies that seem dead, by name, each with the reason. */
     public Map<String, String> deadProxies() {
         Map<String, String> dead = new HashMap<>();
-        haproxy.flatMap(HaproxyStage::death).ifPresent(why -> dead.put(Facts.HAPROXY, why));
-        traefik.silence().ifPresent(why -> dead.put(Facts.TRAEFIK, why));
+        haproxy.flatMap(HaproxyStage::death).ifPresent(why -> dead.put(VerdictInput.HAPROXY, why));
+        traefik.silence().ifPresent(why -> dead.put(VerdictInput.TRAEFIK, why));
         return dead;
     }
 
@@ -187,7 +187,7 @@ public record Stages(
         Map<String, String> dead = deadProxies();
         boolean haproxyIsEdge =
                 settings().templates().stream().anyMatch(one -> one.kind().equals("builtin:haproxy-http"));
-        return (haproxyIsEdge ? Stream.of(Facts.TRAEFIK, Facts.HAPROXY) : Stream.of(Facts.TRAEFIK))
+        return (haproxyIsEdge ? Stream.of(VerdictInput.TRAEFIK, VerdictInput.HAPROXY) : Stream.of(VerdictInput.TRAEFIK))
                 .filter(dead::containsKey)
                 .findFirst()
                 .map(proxy -> proxy + ": " + dead.get(proxy));
@@ -230,7 +230,7 @@ public record Stages(
                 version,
                 running.registry(),
                 registry.running().at(),
-                health.isolation().map(Isolation::reason),
+                health.isolation().map(SuspectedPartition::reason),
                 health.summary(running.registry()),
                 drains.own().toldAt(Instant.now()),
                 RemainingSessionsCounter.of(drains.inForce(), drainable(), this::busy),
@@ -243,7 +243,7 @@ public record Stages(
                 .withHealthyRoutes(discovery.healthyRoutes().routes())
                 .running(discovery.view().serviceContainers())
                 .withEjected(outliers.ejectedCopies(running.registry()))
-                .withFaults(OwnFaults.of(this))
+                .withFaults(LocalContainerFaults.of(this))
                 .withInterfaces(peers.membership().ownAddresses())
                 .holding(certificates.report())
                 .withReceivers(receivers.get())

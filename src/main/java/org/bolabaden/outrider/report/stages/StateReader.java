@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.watch.CopyCondition;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
-import org.bolabaden.outrider.health.budget.EdgeSpeed;
+import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -27,10 +27,10 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.CheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
 import org.bolabaden.outrider.report.verdict.EdgeEvidence;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Findings;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.StartingCopies;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
@@ -64,7 +64,7 @@ final class StateReader {
         stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
         List<Cause> found = new ArrayList<>(starting());
         stages.noted().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
-        if (deadProxies.containsKey(Facts.TRAEFIK)) {
+        if (deadProxies.containsKey(VerdictInput.TRAEFIK)) {
             // A dead Traefik is one cause, although its metrics are silent too.
             failures.removeIf(
                     cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
@@ -146,7 +146,7 @@ final class StateReader {
                 loss.at());
     }
 
-    private List<Facts.OfNode> nodes() {
+    private List<VerdictInput.OfNode> nodes() {
         Set<NodeName> names = new LinkedHashSet<>(List.of(self));
         names.addAll(stages.services().nodes().keySet());
         stages.services().backends().forEach(backend -> names.add(backend.node()));
@@ -154,20 +154,28 @@ final class StateReader {
         return names.stream().map(this::node).toList();
     }
 
-    private Facts.OfNode node(NodeName name) {
+    private VerdictInput.OfNode node(NodeName name) {
         boolean away = planned.reason(name).isPresent();
-        boolean slow = budgets().of(name).speed() == EdgeSpeed.SLOW;
+        boolean slow = budgets().of(name).speed() == EdgeLatency.SLOW;
         String dns = away || stages.health().isolation().isPresent() ? "" : new DnsAdvice(stages, self).of(name);
         if (name.equals(self)) {
-            return new Facts.OfNode(
-                    name.value(), Facts.Contact.ANSWERS, now, "", deadProxies, away, Optional.empty(), slow, dns);
+            return new VerdictInput.OfNode(
+                    name.value(),
+                    VerdictInput.Contact.ANSWERS,
+                    now,
+                    "",
+                    deadProxies,
+                    away,
+                    Optional.empty(),
+                    slow,
+                    dns);
         }
         // The peers refuse a removed node, which says nothing about them.
         Peers fleet = stages.peers().membership().isRemoved()
                 ? Peers.NONE
                 : stages.peers().fleet();
         return fleet.of(name)
-                .map(peer -> new Facts.OfNode(
+                .map(peer -> new VerdictInput.OfNode(
                         name.value(),
                         contact(peer),
                         peer.since(),
@@ -177,29 +185,30 @@ final class StateReader {
                         link(peer),
                         slow,
                         dns))
-                .orElseGet(() -> new Facts.OfNode(name.value(), Facts.Contact.NONE, now, "", Map.of(), away));
+                .orElseGet(() ->
+                        new VerdictInput.OfNode(name.value(), VerdictInput.Contact.NONE, now, "", Map.of(), away));
     }
 
     /**
      * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
      * itself silent rests on an old report, and is ignored.
      */
-    private Optional<Facts.MissingLink> link(Peer peer) {
+    private Optional<VerdictInput.MissingLink> link(Peer peer) {
         return stages.discovery()
                 .view()
                 .detour(peer.node())
                 .filter(via -> stages.peers().fleet().of(via).filter(Peer::up).isPresent())
-                .map(via -> new Facts.MissingLink(via.value(), true))
-                .or(() -> peer.heardOnlyBy().map(via -> new Facts.MissingLink(via.value(), false)));
+                .map(via -> new VerdictInput.MissingLink(via.value(), true))
+                .or(() -> peer.heardOnlyBy().map(via -> new VerdictInput.MissingLink(via.value(), false)));
     }
 
-    private static Facts.Contact contact(Peer peer) {
+    private static VerdictInput.Contact contact(Peer peer) {
         if (peer.contact() == Peer.Contact.DOWN) {
-            return Facts.Contact.SILENT;
+            return VerdictInput.Contact.SILENT;
         }
         return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
-                ? Facts.Contact.ANSWERS
-                : Facts.Contact.DOUBTFUL;
+                ? VerdictInput.Contact.ANSWERS
+                : VerdictInput.Contact.DOUBTFUL;
     }
 
     private EdgeBudgets budgets() {

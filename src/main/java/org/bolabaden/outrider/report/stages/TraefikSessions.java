@@ -86,7 +86,7 @@ public final class TraefikSessions {
                 .service(id.service())
                 .filter(service -> isClosed(stages, service))
                 .flatMap(service -> poller.running()
-                        .map(traefik -> new SilentStreams(traefik, stages.traefikMetrics()).among(own, service)))
+                        .map(traefik -> new OpenStreamCounter(traefik, stages.traefikMetrics()).among(own, service)))
                 .orElse(0L);
     }
 

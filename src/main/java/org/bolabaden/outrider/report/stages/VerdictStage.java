@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.verdict.ContainerAdvice;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.report.verdict.NodeState;
-import org.bolabaden.outrider.report.verdict.Updates;
+import org.bolabaden.outrider.report.verdict.UpdateTimers;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -49,7 +49,7 @@ public final class VerdictStage implements Stage {
     private @Nullable JudgedState last;
     private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
-    private Updates updates = Updates.NONE;
+    private UpdateTimers updates = UpdateTimers.NONE;
     private volatile Deadline stale = Deadline.after(OLDEST);
 
     /** Creates the stage, which asks for the other stages only once it has started. */

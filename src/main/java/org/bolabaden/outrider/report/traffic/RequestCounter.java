@@ -51,7 +51,7 @@ public final class RequestCounter implements MetricsWriter.Source {
             Optional<HaproxyRequests> haproxy,
             TraefikMetrics traefik,
             Supplier<Optional<TraefikConfig>> routers,
-            OwnChecks checks,
+            HealthCheckCounter checks,
             Function<BackendId, Optional<ProbeResult>> lastCheck) {}
 
     public RequestCounter(Inputs inputs) {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.CheckNotices.Checked;
+import org.bolabaden.outrider.fleet.peers.CheckCountReports.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikSeries;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.LastResult;

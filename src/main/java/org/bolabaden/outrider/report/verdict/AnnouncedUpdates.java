@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.LabelRequests;
-import org.bolabaden.outrider.fleet.docker.UpdateNote;
-import org.bolabaden.outrider.fleet.gone.Absence;
+import org.bolabaden.outrider.fleet.docker.UpdateAnnouncement;
+import org.bolabaden.outrider.fleet.gone.AbsenceReason;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -18,13 +18,13 @@ public final class AnnouncedUpdates {
     private AnnouncedUpdates() {}
 
     /** Returns the step of each name. One whose container has crashed is not updating, whatever happens to the rest of its project. */
-    public static Map<String, UpdateNote> of(Plan plan, List<Set<String>> reports) {
-        Map<String, UpdateNote> steps = new HashMap<>();
-        UpdateNote.read(reports.stream().flatMap(Set::stream))
+    public static Map<String, UpdateAnnouncement> of(Plan plan, List<Set<String>> reports) {
+        Map<String, UpdateAnnouncement> steps = new HashMap<>();
+        UpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
                 .forEach((note, requests) ->
                         names(plan, new LabelRequests(requests)).forEach(name -> steps.putIfAbsent(name, note)));
         PlannedRouting.of(plan).gone().all().stream()
-                .filter(gone -> gone.isDown() && gone.missing().absence() == Absence.CRASHED)
+                .filter(gone -> gone.isDown() && gone.missing().absence() == AbsenceReason.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));
         return steps;
     }

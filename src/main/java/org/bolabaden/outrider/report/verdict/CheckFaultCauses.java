@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
-import org.bolabaden.outrider.report.verdict.Facts.OfService;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfBackend;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -23,7 +23,7 @@ final class CheckFaultCauses {
 
     private CheckFaultCauses() {}
 
-    static List<Cause> of(Facts facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
+    static List<Cause> of(VerdictInput facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
         Map<Place, Victims> found = new LinkedHashMap<>();
         for (OfService service : facts.services()) {
             boolean down = judged.conditions().get(service.name()) == Condition.DOWN

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.report.verdict;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.budget.EdgeSpeed;
+import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.health.probe.FailureReason;
 
 /** Recognises health checks that failed for a reason outside the checked backend. */
@@ -43,11 +43,11 @@ public final class CheckFaults {
         if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {
             return Optional.empty();
         }
-        EdgeSpeed speed = edge.speed();
-        if (speed != EdgeSpeed.STALLED && edge.answersLate()) {
+        EdgeLatency speed = edge.speed();
+        if (speed != EdgeLatency.STALLED && edge.answersLate()) {
             return Optional.of(CheckFault.SLOW_TRAEFIK);
         }
         // No container takes part in a handshake.
-        return inHandshake || speed == EdgeSpeed.STALLED ? Optional.of(CheckFault.STALLED_TRAEFIK) : Optional.empty();
+        return inHandshake || speed == EdgeLatency.STALLED ? Optional.of(CheckFault.STALLED_TRAEFIK) : Optional.empty();
     }
 }

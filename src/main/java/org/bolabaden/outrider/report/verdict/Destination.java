@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
  * The service that gets the requests, and the backend that they go to, or would go to if it were healthy.
@@ -72,18 +72,18 @@ public record Destination(
     }
 
     /** Returns the step at which the backend's checks fail. */
-    VisitorStep failing() {
+    RequestPathStep failing() {
         if (failure.flatMap(why -> CheckFaults.of(why, true))
                         .filter(CheckFault::isOfCertificate)
                         .isPresent()
                 && isRouted()) {
-            return VisitorStep.CERTIFICATE;
+            return RequestPathStep.CERTIFICATE;
         }
         boolean remote = isRouted() && backend.filter(one -> !one.local()).isPresent();
         return remote
                         && failure.filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()))
                                 .isPresent()
-                ? VisitorStep.HOP
-                : VisitorStep.CONTAINER;
+                ? RequestPathStep.HOP
+                : RequestPathStep.CONTAINER;
     }
 }

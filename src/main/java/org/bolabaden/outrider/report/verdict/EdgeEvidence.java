@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
  */
 public record EdgeEvidence(
         List<RouteEvidence> ways,
-        List<Facts.OfName> faults,
-        List<Facts.OfName> ofOwners,
+        List<VerdictInput.OfName> faults,
+        List<VerdictInput.OfName> ofOwners,
         Set<String> routed,
         Map<String, String> certificates,
         List<NodeHop> hops,

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.cause.Cause;
  *
  * @param checks why checks fail, where that is no fault of the backend
  */
-public record Findings(List<Cause> causes, List<Facts.OfName> names, Map<BackendId, CheckFault> checks) {
+public record Findings(List<Cause> causes, List<VerdictInput.OfName> names, Map<BackendId, CheckFault> checks) {
 
     /** The findings with all finders switched off. */
     public static final Findings NONE = new Findings(List.of(), List.of(), Map.of());

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.NameList;
 /** The one sentence at the top of the overview. It says first of all what visitors experience. */
 record Headline(Condition condition, String text) {
     static Headline of(
-            Facts facts,
+            VerdictInput facts,
             VerdictPhrases words,
             List<Cause> causes,
             Map<String, Condition> services,

@@ -12,7 +12,7 @@ final class LinkCause {
     /**
      * Returns the cause for a missing link. The given services are down because no other way leads to their backends.
      */
-    static Cause of(VerdictPhrases words, Facts.OfNode node, Facts.MissingLink link, List<String> down) {
+    static Cause of(VerdictPhrases words, VerdictInput.OfNode node, VerdictInput.MissingLink link, List<String> down) {
         String name = words.node(node.name());
         String via = words.node(link.via());
         String served = link.requests()

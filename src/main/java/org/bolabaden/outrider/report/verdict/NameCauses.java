@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
-import org.bolabaden.outrider.report.verdict.Facts.OfName;
-import org.bolabaden.outrider.report.verdict.Facts.OfService;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfBackend;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfName;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
  * Makes the causes for the names on whose way a step fails. A backend whose checks fail because of such a step is no cause of its own,
@@ -31,12 +31,12 @@ final class NameCauses {
 
     private static final int MAX_NAMED = 3;
 
-    private final Facts facts;
+    private final VerdictInput facts;
     private final Map<String, List<OfName>> byService = new HashMap<>();
     /** Equal backends of two services may fail for different reasons. */
     private final IdentityHashMap<OfBackend, OfName> explained = new IdentityHashMap<>();
 
-    NameCauses(Facts facts) {
+    NameCauses(VerdictInput facts) {
         this.facts = facts;
         // A certificate that is on its way needs no remedy, so it does not hide a later step that does.
         facts.names().stream()
@@ -95,31 +95,31 @@ final class NameCauses {
     }
 
     private boolean lacksRouter(String service) {
-        return faultsOf(service).anyMatch(name -> name.fault().step() == VisitorStep.OWNER_ROUTER);
+        return faultsOf(service).anyMatch(name -> name.fault().step() == RequestPathStep.OWNER_ROUTER);
     }
 
     /** Returns what the backend's node has found out about its container. */
     Optional<StepFault> ofContainer(OfBackend backend) {
         return Optional.ofNullable(explained.get(backend))
                 .map(OfName::fault)
-                .filter(fault -> fault.step() == VisitorStep.CONTAINER);
+                .filter(fault -> fault.step() == RequestPathStep.CONTAINER);
     }
 
     /** Returns one cause for each distinct fault, with all names that have it. */
     List<Cause> causes(ServiceCauses judged) {
         Set<OfName> inOtherCauses = explained.values().stream()
-                .filter(name -> name.fault().step() == VisitorStep.CONTAINER)
+                .filter(name -> name.fault().step() == RequestPathStep.CONTAINER)
                 .collect(Collectors.toSet());
         Map<String, OfName> notInDns = new HashMap<>();
         facts.names().stream()
-                .filter(name -> name.fault().step() == VisitorStep.DNS)
+                .filter(name -> name.fault().step() == RequestPathStep.DNS)
                 .forEach(name -> notInDns.put(name.name().host(), name));
         Set<OfName> blamed = new HashSet<>(explained.values());
         Map<StepFault, Group> groups = new LinkedHashMap<>();
         for (OfName name : facts.names()) {
             if (!inOtherCauses.contains(name)) {
                 // An authority cannot reach a name that is not in DNS, so the missing record is the cause.
-                OfName first = name.fault().step() == VisitorStep.CERTIFICATE
+                OfName first = name.fault().step() == RequestPathStep.CERTIFICATE
                         ? notInDns.getOrDefault(name.name().host(), name)
                         : name;
                 Group group = groups.computeIfAbsent(first.fault(), fault -> new Group(fault, first.node()));
@@ -169,7 +169,7 @@ final class NameCauses {
             List<String> all = List.copyOf(hosts);
             String named = all.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                     + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
-            boolean atThisEdge = fault.step() == VisitorStep.CERTIFICATE || fault.step() == VisitorStep.ROUTER;
+            boolean atThisEdge = fault.step() == RequestPathStep.CERTIFICATE || fault.step() == RequestPathStep.ROUTER;
             return new Cause(
                     atThisEdge ? CauseKind.FRONT_DOOR : CauseKind.NAME,
                     subject(fault),
@@ -187,7 +187,9 @@ final class NameCauses {
             if (down.size() == 1) {
                 return Cause.About.ofService(down.iterator().next());
             }
-            return fault.step().compareTo(VisitorStep.HOP) >= 0 ? Cause.About.ofNode(node) : Cause.About.CONFIGURATION;
+            return fault.step().compareTo(RequestPathStep.HOP) >= 0
+                    ? Cause.About.ofNode(node)
+                    : Cause.About.CONFIGURATION;
         }
     }
 }

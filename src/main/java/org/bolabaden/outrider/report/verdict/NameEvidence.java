@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.routing.names.WantedName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /** Weighs the evidence for every service and every row of the name table. A name of which nothing was seen does not pass. Pure. */
 final class NameEvidence {
@@ -27,11 +27,11 @@ final class NameEvidence {
     private final NodeState state;
     private final Map<String, RouteEvidence> byName = new LinkedHashMap<>();
 
-    NameEvidence(NodeState state, List<Facts.OfService> services) {
+    NameEvidence(NodeState state, List<VerdictInput.OfService> services) {
         this.state = state;
         Map<String, List<RouteEvidence>> ways =
                 state.edge().ways().stream().collect(Collectors.groupingBy(RouteEvidence::name));
-        for (Facts.OfService service : services) {
+        for (VerdictInput.OfService service : services) {
             RouteEvidence own = weigh(service.name(), ways.getOrDefault(service.name(), List.of()));
             byName.put(
                     service.name(), besideTwins(service, ofOwners(service, own).orElse(own)));
@@ -69,27 +69,28 @@ final class NameEvidence {
     }
 
     /** The container's node sees more of the way than this one, so its words come first. */
-    private Optional<RouteEvidence> ofOwners(Facts.OfService service, RouteEvidence own) {
+    private Optional<RouteEvidence> ofOwners(VerdictInput.OfService service, RouteEvidence own) {
         if (state.edge().ofOwners().isEmpty()) {
             return Optional.empty();
         }
         Set<String> serving = service.backends().stream()
-                .filter(Facts.OfBackend::serving)
-                .map(Facts.OfBackend::node)
+                .filter(VerdictInput.OfBackend::serving)
+                .map(VerdictInput.OfBackend::node)
                 .collect(Collectors.toSet());
-        List<Facts.OfName> failing = state.edge().ofOwners().stream()
+        List<VerdictInput.OfName> failing = state.edge().ofOwners().stream()
                 .filter(name -> name.services().contains(service.name()) && serving.contains(name.node()))
                 .toList();
-        Result result = failing.stream().map(Facts.OfName::node).distinct().count() < serving.size()
-                ? Result.ERRORS
-                : Result.FAILED;
+        Result result =
+                failing.stream().map(VerdictInput.OfName::node).distinct().count() < serving.size()
+                        ? Result.ERRORS
+                        : Result.FAILED;
         return failing.stream()
                 .findFirst()
                 .map(first -> new RouteEvidence(
                         service.name(),
                         own.host(),
                         result,
-                        VisitorStep.CONTAINER,
+                        RequestPathStep.CONTAINER,
                         "on " + first.node() + ", " + first.fault().why(),
                         first.fault().next(),
                         "",
@@ -98,9 +99,9 @@ final class NameEvidence {
     }
 
     /** A copy that fails is no outage while another stands by, to which the first visitors' failures will send the rest. */
-    private RouteEvidence besideTwins(Facts.OfService service, RouteEvidence seen) {
+    private RouteEvidence besideTwins(VerdictInput.OfService service, RouteEvidence seen) {
         if (seen.result() != Result.FAILED
-                || seen.step() != VisitorStep.CONTAINER
+                || seen.step() != RequestPathStep.CONTAINER
                 || seen.metByVisitors()
                 || !isPoolOfRoutes(service)) {
             return seen;
@@ -115,7 +116,7 @@ final class NameEvidence {
         return spare ? seen.with(Result.ERRORS, seen.step(), seen.seen(), seen.next()) : seen;
     }
 
-    private boolean isPoolOfRoutes(Facts.OfService service) {
+    private boolean isPoolOfRoutes(VerdictInput.OfService service) {
         ServicePlan plan = state.plan().services().get(new ServiceName(service.name()));
         return plan != null
                 && plan.service().route().isPresent()
@@ -124,7 +125,11 @@ final class NameEvidence {
 
     private static RouteEvidence unplanned(RouteEvidence own) {
         return own.result().passes()
-                ? own.with(Result.PENDING, VisitorStep.ROUTER, "HAProxy also uses a server that is not the primary", "")
+                ? own.with(
+                        Result.PENDING,
+                        RequestPathStep.ROUTER,
+                        "HAProxy also uses a server that is not the primary",
+                        "")
                 : own;
     }
 
@@ -153,7 +158,7 @@ final class NameEvidence {
                 row.host(),
                 row.host(),
                 Result.UNVERIFIED,
-                VisitorStep.ROUTER,
+                RequestPathStep.ROUTER,
                 "a container on " + node + " claims the name, and this node has no service for it",
                 "'outrider discovered' says why.",
                 ""));

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.health.verdicts.Isolation;
-import org.bolabaden.outrider.report.verdict.Facts.Contact;
-import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
-import org.bolabaden.outrider.report.verdict.Facts.OfNode;
-import org.bolabaden.outrider.report.verdict.Facts.OfService;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.report.verdict.VerdictInput.Contact;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfBackend;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfNode;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -27,7 +27,7 @@ final class NodeCauses {
     // If up to this many containers of a node fail together, each is told with what its node has found.
     private static final int FEW = 3;
 
-    private final Facts facts;
+    private final VerdictInput facts;
     private final NameCauses names;
     private final VerdictPhrases words;
     private final ServiceCauses judged;
@@ -39,7 +39,7 @@ final class NodeCauses {
     private final Set<String> failed = new HashSet<>();
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
-    NodeCauses(Facts facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
+    NodeCauses(VerdictInput facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
         this.names = names;
         this.judged = judged;
         this.facts = facts;
@@ -118,7 +118,7 @@ final class NodeCauses {
      * Returns the condition of a node that other nodes reach but this one does not. Its backends that give no answer at
      * all are blamed on that broken link; its other failed backends are reported separately.
      */
-    private Condition judgeWithoutLink(OfNode node, Facts.MissingLink link, List<OfBackend> own) {
+    private Condition judgeWithoutLink(OfNode node, VerdictInput.MissingLink link, List<OfBackend> own) {
         boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());
         if (cut) {
             failed.add(node.name());
@@ -182,7 +182,7 @@ final class NodeCauses {
                 withDns(
                         node,
                         "Start " + proxy + " on " + name + ". If it runs, correct "
-                                + (proxy.equals(Facts.HAPROXY)
+                                + (proxy.equals(VerdictInput.HAPROXY)
                                         ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
                                         : "traefik.api in watcher.yaml there.")),
                 facts.now(),
@@ -211,7 +211,7 @@ final class NodeCauses {
 
     private Cause silent(OfNode node) {
         String name = words.node(node.name());
-        if (node.why().contains(Facts.OTHER_NAME)) {
+        if (node.why().contains(VerdictInput.OTHER_NAME)) {
             return new Cause(
                     CauseKind.SIDECAR,
                     node.name(),
@@ -239,7 +239,7 @@ final class NodeCauses {
                 List.of());
     }
 
-    private Cause cutOff(Isolation cut) {
+    private Cause cutOff(SuspectedPartition cut) {
         String self = facts.self().name();
         return new Cause(
                 CauseKind.ISOLATION,

@@ -25,7 +25,7 @@ final class NodeEvaluator {
     private static final Set<CauseKind> OF_A_REBOOT =
             Set.of(CauseKind.ISOLATION, CauseKind.SOCKET, CauseKind.DISCOVERY, CauseKind.HOP, CauseKind.PART);
 
-    private final Facts facts;
+    private final VerdictInput facts;
     private final NameFacts names;
     private final VerdictPhrases words;
     private final Map<String, Condition> checked;
@@ -33,7 +33,7 @@ final class NodeEvaluator {
     private final List<Cause> found;
     private final Map<String, NameVerdict> judged = new LinkedHashMap<>();
 
-    NodeEvaluator(Facts facts, NameFacts names) {
+    NodeEvaluator(VerdictInput facts, NameFacts names) {
         this.facts = facts;
         this.names = names;
         this.words = new VerdictPhrases(facts);

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
  * All that one node knows at one moment, and all that its verdict may read. Immutable.
@@ -33,8 +33,8 @@ public record NodeState(
         Map<BackendId, BackendHealth> health,
         Proxies proxies,
         EventSilences planned,
-        List<Facts.OfNode> nodes,
-        Optional<Isolation> isolation,
+        List<VerdictInput.OfNode> nodes,
+        Optional<SuspectedPartition> isolation,
         Map<BackendId, Instant> downSince,
         List<Cause> failures,
         EdgeEvidence edge,
@@ -45,12 +45,12 @@ public record NodeState(
         return new NodeState(now, plan, health, proxies, planned, nodes, isolation, downSince, failures, edge, others);
     }
 
-    Facts.OfNode self() {
+    VerdictInput.OfNode self() {
         return nodes.getFirst();
     }
 
     /** Returns the steps that fail. An order says why a certificate is bad, so its words take the place of the handshake's. */
-    List<Facts.OfName> faults() {
+    List<VerdictInput.OfName> faults() {
         Set<String> ordered = findings.names().stream()
                 .filter(NodeState::isOfCertificate)
                 .map(name -> name.name().host())
@@ -63,7 +63,7 @@ public record NodeState(
                 .toList();
     }
 
-    private static boolean isOfCertificate(Facts.OfName name) {
-        return name.fault().step() == VisitorStep.CERTIFICATE;
+    private static boolean isOfCertificate(VerdictInput.OfName name) {
+        return name.fault().step() == RequestPathStep.CERTIFICATE;
     }
 }

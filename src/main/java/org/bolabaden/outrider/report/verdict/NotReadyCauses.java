@@ -41,8 +41,8 @@ public final class NotReadyCauses {
     }
 
     /** Returns a cause for each dead proxy of this node while the node is drained or in a maintenance window. */
-    static List<Cause> ofProxies(Facts facts, VerdictPhrases words) {
-        Facts.OfNode self = facts.self();
+    static List<Cause> ofProxies(VerdictInput facts, VerdictPhrases words) {
+        VerdictInput.OfNode self = facts.self();
         if (!self.planned()) {
             return List.of();
         }
@@ -67,14 +67,14 @@ public final class NotReadyCauses {
      * are being checked, and one for those that are out as planned.
      */
     static List<Cause> ofServices(
-            Facts facts, VerdictPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
+            VerdictInput facts, VerdictPhrases words, Map<String, Condition> conditions, List<Cause> causes) {
         List<String> updating = UpdateGrace.updating(causes);
         Map<Condition, List<String>> unserved = new EnumMap<>(Condition.class);
-        for (Facts.OfService service : facts.services()) {
+        for (VerdictInput.OfService service : facts.services()) {
             Condition condition = conditions.getOrDefault(service.name(), Condition.UNKNOWN);
             if (condition != Condition.DOWN
                     && !updating.contains(service.name())
-                    && service.backends().stream().noneMatch(Facts.OfBackend::serving)) {
+                    && service.backends().stream().noneMatch(VerdictInput.OfBackend::serving)) {
                 unserved.computeIfAbsent(condition, _ -> new ArrayList<>()).add(service.name());
             }
         }
@@ -83,7 +83,8 @@ public final class NotReadyCauses {
                 .toList();
     }
 
-    private static Cause unserved(Facts facts, VerdictPhrases words, Condition condition, List<String> services) {
+    private static Cause unserved(
+            VerdictInput facts, VerdictPhrases words, Condition condition, List<String> services) {
         String named = services.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
                 + (services.size() > MAX_NAMED ? " and " + (services.size() - MAX_NAMED) + " more" : "");
         String why = condition == Condition.PLANNED

@@ -15,7 +15,7 @@ final class RepeatedCauses {
 
     private RepeatedCauses() {}
 
-    static boolean includes(Cause cause, List<Facts.OfService> services, Instant now) {
+    static boolean includes(Cause cause, List<VerdictInput.OfService> services, Instant now) {
         return cause.kind() == CauseKind.FAILOVER
                 && services.stream()
                         .filter(service -> cause.about().service().equals(Optional.of(service.name())))

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
  * What was seen of the route to one host or port through one of this node's proxies.
@@ -20,7 +20,7 @@ public record RouteEvidence(
         String name,
         String host,
         Result result,
-        VisitorStep step,
+        RequestPathStep step,
         String seen,
         String next,
         String passes,
@@ -70,17 +70,17 @@ public record RouteEvidence(
 
     /** Creates evidence that has no answer to show. */
     public RouteEvidence(
-            String name, String host, Result result, VisitorStep step, String seen, String next, String passes) {
+            String name, String host, Result result, RequestPathStep step, String seen, String next, String passes) {
         this(name, host, result, step, seen, next, passes, "", false);
     }
 
     /** Returns evidence about the proxy's part of the route, which needs no remedy. */
     public static RouteEvidence of(String name, String host, Result result, String seen) {
-        return new RouteEvidence(name, host, result, VisitorStep.ROUTER, seen, "", "");
+        return new RouteEvidence(name, host, result, RequestPathStep.ROUTER, seen, "", "");
     }
 
     /** Returns other evidence for the same route. */
-    public RouteEvidence with(Result other, VisitorStep at, String words, String remedy) {
+    public RouteEvidence with(Result other, RequestPathStep at, String words, String remedy) {
         return new RouteEvidence(name, host, other, at, words, remedy, passes, curl, metByVisitors);
     }
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.report.verdict.Facts.OfBackend;
-import org.bolabaden.outrider.report.verdict.Facts.OfService;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfBackend;
+import org.bolabaden.outrider.report.verdict.VerdictInput.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -25,14 +25,14 @@ final class ServiceCauses {
     private static final int MAX_NAMED = 3;
     private static final Duration FAILOVER = Duration.ofSeconds(2);
 
-    private final Facts facts;
+    private final VerdictInput facts;
     private final VerdictPhrases words;
     private final NameCauses names;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
     /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
-    ServiceCauses(Facts facts, VerdictPhrases words, NameCauses names) {
+    ServiceCauses(VerdictInput facts, VerdictPhrases words, NameCauses names) {
         this.names = names;
         this.facts = facts;
         this.words = words;

@@ -24,7 +24,7 @@ record ServiceFacts(NodeState state) {
     private static final Set<FailureReason.Kind> NO_HOST =
             Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
 
-    List<Facts.OfService> all() {
+    List<VerdictInput.OfService> all() {
         return Stream.concat(
                         state.plan().services().values().stream()
                                 .map(service -> service(service, state.proxies().served(service))),
@@ -41,15 +41,15 @@ record ServiceFacts(NodeState state) {
         return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
     }
 
-    private Facts.OfService service(ServicePlan one, Proxies.Served served) {
+    private VerdictInput.OfService service(ServicePlan one, Proxies.Served served) {
         Service service = one.service();
         boolean site = service.section() == Section.HTTP;
-        Optional<String> deadProxy = state.self().deadProxies().containsKey(Facts.HAPROXY)
+        Optional<String> deadProxy = state.self().deadProxies().containsKey(VerdictInput.HAPROXY)
                         && !served.servers().isEmpty()
-                ? Optional.of(Facts.HAPROXY)
-                : Optional.of(Facts.TRAEFIK)
+                ? Optional.of(VerdictInput.HAPROXY)
+                : Optional.of(VerdictInput.TRAEFIK)
                         .filter(proxy -> site && state.self().deadProxies().containsKey(proxy));
-        return new Facts.OfService(
+        return new VerdictInput.OfService(
                 service.name().value(),
                 site,
                 one.servers().stream()
@@ -71,9 +71,9 @@ record ServiceFacts(NodeState state) {
                 || backend.isPaused();
     }
 
-    private Facts.OfService passed(PassthroughService passed) {
-        List<Facts.OfBackend> backends = passed.byBackend().entrySet().stream()
-                .map(one -> new Facts.OfBackend(
+    private VerdictInput.OfService passed(PassthroughService passed) {
+        List<VerdictInput.OfBackend> backends = passed.byBackend().entrySet().stream()
+                .map(one -> new VerdictInput.OfBackend(
                         one.getKey().id().endpoint().toString(),
                         one.getKey().node().value(),
                         one.getValue().status(),
@@ -85,19 +85,19 @@ record ServiceFacts(NodeState state) {
                         one.getValue().why()))
                 .toList();
         Optional<String> deadProxy =
-                Optional.of(Facts.TRAEFIK).filter(state.self().deadProxies()::containsKey);
-        return new Facts.OfService(
+                Optional.of(VerdictInput.TRAEFIK).filter(state.self().deadProxies()::containsKey);
+        return new VerdictInput.OfService(
                 passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
     }
 
-    private Facts.OfBackend backend(ServerPlan server, Proxies.Served served) {
+    private VerdictInput.OfBackend backend(ServerPlan server, Proxies.Served served) {
         Backend backend = server.backend();
         BackendVerdict verdict = Objects.requireNonNullElseGet(
                         state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
                 .verdict();
         Optional<Proxies.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
         Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
-        return new Facts.OfBackend(
+        return new VerdictInput.OfBackend(
                 backend.id().endpoint().toString(),
                 backend.node().value(),
                 out.isPresent() ? BackendVerdict.Status.DOWN : verdict.status(),

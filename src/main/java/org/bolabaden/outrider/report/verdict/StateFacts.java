@@ -19,20 +19,20 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 /** Turns a node's state into the facts that the judge reads. Pure. */
 final class StateFacts {
     private final NodeState state;
-    private final List<Facts.OfService> services;
+    private final List<VerdictInput.OfService> services;
 
     StateFacts(NodeState state) {
         this.state = state;
         this.services = new ServiceFacts(state).all();
     }
 
-    Facts facts() {
+    VerdictInput facts() {
         List<Cause> noted = Stream.concat(state.failures().stream(), state.findings().causes().stream())
                 .filter(cause -> !isAvertedByHaproxy(cause))
                 .filter(cause -> !RepeatedCauses.includes(cause, services, state.now()))
                 .map(this::withLostWrites)
                 .toList();
-        return new Facts(
+        return new VerdictInput(
                 state.now(),
                 state.nodes(),
                 services,
@@ -56,8 +56,8 @@ final class StateFacts {
     /** A container that has stopped may have no backend, so the gone names count too. */
     private Set<String> onDrainedNodes() {
         Set<String> away = state.nodes().stream()
-                .filter(Facts.OfNode::planned)
-                .map(Facts.OfNode::name)
+                .filter(VerdictInput.OfNode::planned)
+                .map(VerdictInput.OfNode::name)
                 .collect(Collectors.toSet());
         if (away.isEmpty()) {
             return Set.of();

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.verdict;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
 /**
@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * @param text what was found
  * @param next the remedy; absent unless the step fails
  */
-public record StepResult(VisitorStep step, Result result, String text, Optional<String> next) {
+public record StepResult(RequestPathStep step, Result result, String text, Optional<String> next) {
 
     /** How a step has ended. */
     public enum Result implements LowerCaseEnum {
@@ -29,19 +29,19 @@ public record StepResult(VisitorStep step, Result result, String text, Optional<
         }
     }
 
-    static StepResult passed(VisitorStep step, String text) {
+    static StepResult passed(RequestPathStep step, String text) {
         return new StepResult(step, Result.PASSED, text, Optional.empty());
     }
 
-    static StepResult failed(VisitorStep step, String text, String next) {
+    static StepResult failed(RequestPathStep step, String text, String next) {
         return new StepResult(step, Result.FAILED, text, Optional.of(next).filter(remedy -> !remedy.isEmpty()));
     }
 
-    static StepResult unknown(VisitorStep step, String text) {
+    static StepResult unknown(RequestPathStep step, String text) {
         return new StepResult(step, Result.UNKNOWN, text, Optional.empty());
     }
 
-    static StepResult notNeeded(VisitorStep step, String text) {
+    static StepResult notNeeded(RequestPathStep step, String text) {
         return new StepResult(step, Result.NOT_NEEDED, text, Optional.empty());
     }
 }

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 
 /**
- * The part of a verdict that the running {@link Updates} explain. While one copy is replaced, it fails its checks, and its labels may differ
+ * The part of a verdict that the running {@link UpdateTimers} explain. While one copy is replaced, it fails its checks, and its labels may differ
  * from its twin's. Such a fault is listed, but becomes no incident and reaches no webhook during the update. Immutable and pure.
  *
  * @param containers the services that come from containers' labels
@@ -32,7 +32,7 @@ public record UpdateGrace(Set<String> containers, Set<String> updating, Set<Stri
     private static final Set<CauseKind> OF_ONE_COPY = Set.of(CauseKind.BACKEND, CauseKind.OUTLIER);
 
     /** Finds what waits in a verdict on those facts. */
-    public static UpdateGrace of(Facts facts, Verdict verdict, Set<String> containers, Set<String> announced) {
+    public static UpdateGrace of(VerdictInput facts, Verdict verdict, Set<String> containers, Set<String> announced) {
         Set<String> updating = announced.stream()
                 .filter(name -> verdict.services().get(name) != Condition.DOWN)
                 .collect(Collectors.toSet());
@@ -45,7 +45,7 @@ public record UpdateGrace(Set<String> containers, Set<String> updating, Set<Stri
                         .collect(Collectors.toSet()));
     }
 
-    private static boolean isOfAnUpdate(Cause cause, Facts facts, Set<String> updating) {
+    private static boolean isOfAnUpdate(Cause cause, VerdictInput facts, Set<String> updating) {
         return switch (cause.kind()) {
             case UPDATING -> true;
             case DRAIN -> cause.effect().equals(REDEPLOY);
@@ -61,10 +61,10 @@ public record UpdateGrace(Set<String> containers, Set<String> updating, Set<Stri
     }
 
     /** A Compose project may have all the containers of its node. */
-    private static boolean hasOnlyLostCopies(String node, Facts facts, Set<String> updating) {
+    private static boolean hasOnlyLostCopies(String node, VerdictInput facts, Set<String> updating) {
         return facts.nodes().stream()
                         .anyMatch(one -> one.name().equals(node)
-                                && one.contact() == Facts.Contact.ANSWERS
+                                && one.contact() == VerdictInput.Contact.ANSWERS
                                 && one.deadProxies().isEmpty())
                 && facts.services().stream()
                         .filter(service -> service.backends().stream()
@@ -72,8 +72,8 @@ public record UpdateGrace(Set<String> containers, Set<String> updating, Set<Stri
                         .allMatch(service -> updating.contains(service.name()));
     }
 
-    private static boolean isOfAContainer(Facts.OfName name) {
-        return name.fault().step().compareTo(VisitorStep.OWNER_ROUTER) >= 0
+    private static boolean isOfAContainer(VerdictInput.OfName name) {
+        return name.fault().step().compareTo(RequestPathStep.OWNER_ROUTER) >= 0
                 && !name.services().isEmpty();
     }
 

@@ -11,11 +11,13 @@ final class VerdictPhrases {
     private final Map<String, Long> firstLabels;
     private final Set<String> sites;
 
-    VerdictPhrases(Facts facts) {
+    VerdictPhrases(VerdictInput facts) {
         firstLabels = facts.nodes().stream()
                 .collect(Collectors.groupingBy(node -> firstLabel(node.name()), Collectors.counting()));
         sites = Stream.concat(
-                        facts.services().stream().filter(Facts.OfService::site).map(Facts.OfService::name),
+                        facts.services().stream()
+                                .filter(VerdictInput.OfService::site)
+                                .map(VerdictInput.OfService::name),
                         facts.names().stream()
                                 .filter(name -> name.services().isEmpty())
                                 .map(name -> name.name().host()))

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.apply.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.bolabaden.outrider.apply.certificates.NewestValidTest.NOW;
-import static org.bolabaden.outrider.apply.certificates.NewestValidTest.certificate;
+import static org.bolabaden.outrider.apply.certificates.CertificateRankingTest.NOW;
+import static org.bolabaden.outrider.apply.certificates.CertificateRankingTest.certificate;
 
 import java.util.List;
 import java.util.Set;

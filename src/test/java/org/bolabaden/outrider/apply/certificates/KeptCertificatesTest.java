@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
@@ -48,8 +48,8 @@ class KeptCertificatesTest {
         shop = new TestAuthority(place).issue("shop.example.org").keyed();
     }
 
-    private HeldCertificates start(Path... delivered) {
-        return new HeldCertificates(directory.resolve("state"), List.of(delivered), events::add, Instant.now());
+    private CertificateStore start(Path... delivered) {
+        return new CertificateStore(directory.resolve("state"), List.of(delivered), events::add, Instant.now());
     }
 
     private Path rendered() {
@@ -89,7 +89,7 @@ class KeptCertificatesTest {
 
     @Test
     void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
-        Path traefik = CertificatePlaces.traefikFileBeside(rendered());
+        Path traefik = CertificatePaths.traefikFileBeside(rendered());
         Path haproxy = directory.resolve("haproxy");
         StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
         StartedFiles.WRITER.keepForHaproxy(haproxy, CertificateText.forProxies(List.of(shop)));
@@ -103,7 +103,7 @@ class KeptCertificatesTest {
 
     @Test
     void aCertificateWhoseFileWasEmptiedIsRestoredFromTheProxy() throws IOException {
-        Path traefik = CertificatePlaces.traefikFileBeside(rendered());
+        Path traefik = CertificatePaths.traefikFileBeside(rendered());
         start().take(shop, Instant.now());
         StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
         Files.writeString(
@@ -119,7 +119,7 @@ class KeptCertificatesTest {
     @ParameterizedTest
     @CsvSource({"755, rw-------", "700, rw-------", "750, rw-r-----", "2755, rw-r-----"})
     void theProxysDirectorySaysWhetherItsGroupReadsTheKeys(String octal, String expected) throws IOException {
-        Path file = CertificatePlaces.traefikFileBeside(rendered());
+        Path file = CertificatePaths.traefikFileBeside(rendered());
         Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
 
         StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
@@ -138,7 +138,7 @@ class KeptCertificatesTest {
 
         StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
 
-        Path keys = CertificatePlaces.traefikFileBeside(rendered());
+        Path keys = CertificatePaths.traefikFileBeside(rendered());
         assertThat(mayRead(keys, traefik, traefik)).as("Traefik reads").isTrue();
         assertThat(mayRead(keys, 65534, 65534)).as("another user reads").isFalse();
     }
@@ -151,13 +151,13 @@ class KeptCertificatesTest {
 
         StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
 
-        assertThat(mode(CertificatePlaces.traefikFileBeside(rendered()))).isEqualTo("rw-------");
+        assertThat(mode(CertificatePaths.traefikFileBeside(rendered()))).isEqualTo("rw-------");
     }
 
     @Test
     void aTraefikOfAnotherUserGetsNoFileThatItCannotRead() throws Exception {
         Fleet.requireRoot();
-        Path file = CertificatePlaces.traefikFileBeside(rendered());
+        Path file = CertificatePaths.traefikFileBeside(rendered());
         Process listener = new ProcessBuilder(
                         "setpriv",
                         "--reuid=65534",

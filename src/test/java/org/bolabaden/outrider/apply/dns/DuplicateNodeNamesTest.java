@@ -35,10 +35,11 @@ class DuplicateNodeNamesTest {
         }
 
         /** Changes the zone until there is nothing to change, and returns the last plan. */
-        SetPlan look() {
+        RecordSetPlan look() {
             for (int reading = 0; reading < 10; reading++) {
                 DesiredRecords wanted = new DesiredRecords("node1", Map.of(WWW, wish), 60, false, false, Set.of());
-                SetPlan plan = memory.plan(wanted, List.copyOf(zone), now, WAIT).getFirst();
+                RecordSetPlan plan =
+                        memory.plan(wanted, List.copyOf(zone), now, WAIT).getFirst();
                 if (plan.changes().isEmpty()) {
                     return plan;
                 }
@@ -110,7 +111,7 @@ class DuplicateNodeNamesTest {
 
         minutes(2, rebooted::look);
         assertThat(addresses()).containsExactly("203.0.113.2");
-        assertThat(rebooted.look().standing()).isEqualTo(SetPlan.Standing.PUBLISHED);
+        assertThat(rebooted.look().standing()).isEqualTo(RecordSetPlan.Standing.PUBLISHED);
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.dns.Change.Purpose;
-import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class RulesTest {
         return new ZoneRecord(id, KEY, InetAddress.ofLiteral(address), 60, false, mark);
     }
 
-    private static SetPlan plan(DesiredRecord wish, boolean adopt, ZoneRecord... observed) {
+    private static RecordSetPlan plan(DesiredRecord wish, boolean adopt, ZoneRecord... observed) {
         return ZonePlanner.plan(
                         new DesiredRecords("node1", Map.of(KEY, wish), 60, false, adopt, Set.of()), List.of(observed))
                 .getFirst();
@@ -55,7 +55,7 @@ class RulesTest {
                 .satisfies(change -> assertThat(change.purpose()).isEqualTo(Purpose.CORRECT));
 
         ZoneRecord proxied = new ZoneRecord("a", KEY, OURS, 1, true, OwnerTag.of("node1"));
-        SetPlan kept = ZonePlanner.plan(
+        RecordSetPlan kept = ZonePlanner.plan(
                         new DesiredRecords("node1", Map.of(KEY, PRESENT), 60, true, false, Set.of()), List.of(proxied))
                 .getFirst();
         assertThat(kept.standing()).isEqualTo(Standing.PUBLISHED);
@@ -204,7 +204,7 @@ class RulesTest {
 
     @Test
     void aNameThatIsACnameGetsNoAddress() {
-        SetPlan plan = plan(PRESENT, false);
+        RecordSetPlan plan = plan(PRESENT, false);
 
         assertThat(plan.beside(Set.of(KEY.name())).standing()).isEqualTo(Standing.REFUSED);
         assertThat(plan.beside(Set.of("api.example.org"))).isEqualTo(plan);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class UsersRecordsTest {
                 address, new RecordKey("example.org", RecordType.of(ip)), ip, ttl, proxied, OwnerTag.read(comment));
     }
 
-    private SetPlan plan(DesiredRecord wish, ZoneRecord... observed) {
+    private RecordSetPlan plan(DesiredRecord wish, ZoneRecord... observed) {
         DesiredRecords wanted = new DesiredRecords(
                 "node1", Map.of(new RecordKey("example.org", RecordType.A), wish), 60, wantsProxy, true, Set.of());
         return new DuplicateNodeNames()
@@ -60,7 +60,7 @@ class UsersRecordsTest {
 
     @Test
     void aCommentWithoutRoomForTheMarkIsNotCut() {
-        SetPlan plan = plan(PRESENT, record(OWN, 300, false, "x".repeat(70)));
+        RecordSetPlan plan = plan(PRESENT, record(OWN, 300, false, "x".repeat(70)));
 
         assertThat(plan.changes()).isEmpty();
         assertThat(plan.reason()).contains("shorten it by 7 characters");
@@ -94,7 +94,7 @@ class UsersRecordsTest {
 
     @Test
     void theLastProxiedRecordIsNotWithdrawn() {
-        SetPlan plan = plan(
+        RecordSetPlan plan = plan(
                 DRAINED,
                 record(OWN, 1, true, "outrider node=node1 preserve"),
                 record("203.0.113.2", 60, false, "outrider node=node2"));

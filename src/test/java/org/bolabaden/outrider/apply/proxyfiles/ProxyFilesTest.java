@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The one writer of the files beside the rendered ones. */
 class ProxyFilesTest {
 
-    private static final HopRouters HOP = new HopRouters(List.of("websecure"), List.of("10.8.0.1"), Optional.empty());
+    private static final LinkTestRouters HOP =
+            new LinkTestRouters(List.of("websecure"), List.of("10.8.0.1"), Optional.empty());
 
     private final ProxyFiles files = new ProxyFiles(event -> {});
 

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.TurnsModel;
+import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
@@ -280,16 +280,16 @@ class HopInHaproxyTest {
     }
 
     /** This node is alder. */
-    private TurnsModel turns(List<HopModel.Server> twins) {
-        List<TurnsModel.Link> links = twins.stream()
-                .map(twin -> new TurnsModel.Link(
+    private OneAtATimeModel turns(List<HopModel.Server> twins) {
+        List<OneAtATimeModel.Link> links = twins.stream()
+                .map(twin -> new OneAtATimeModel.Link(
                         twin.name(), twin.name().equals("alder"), RELAYS.get(twin.name()) + ":" + port, twin.address()))
                 .toList();
-        return new TurnsModel(
+        return new OneAtATimeModel(
                 "alder",
                 List.of(),
                 List.of(backend(POOL + ":websockets", "", twins)),
-                List.of(new TurnsModel.Passed("outrider:hop:passed:db", links)));
+                List.of(new OneAtATimeModel.Passed("outrider:hop:passed:db", links)));
     }
 
     private static HopModel.Server server(String name, int weight) {

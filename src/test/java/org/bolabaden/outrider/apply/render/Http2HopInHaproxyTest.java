@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.apply.render.model.TurnsModel;
+import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
@@ -223,7 +223,7 @@ class Http2HopInHaproxyTest {
                 List.of(new HopModel.Backend(POOL, true, true, "roundrobin", "node", PATIENCE_MILLIS, List.of(server))),
                 List.of(),
                 List.of(),
-                TurnsModel.NONE,
+                OneAtATimeModel.NONE,
                 List.of());
         closedLater(HaproxyProcess.of(version)
                 .section(RenderedHop.of(hop, directory), List.of())

@@ -10,8 +10,8 @@ import java.util.List;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.LoadedModel;
 import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.apply.render.model.TurnsModel;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,7 +101,7 @@ class OutputSecretsTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                TurnsModel.NONE,
+                OneAtATimeModel.NONE,
                 List.of());
         node.model = new TemplateModel(
                 plain.version(),

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,7 +161,7 @@ class NamedHostsTest {
     }
 
     private static Stream<String> ordered(Router router) {
-        KeyTree tls = router.definition().at("tls");
+        TraefikConfigTree tls = router.definition().at("tls");
         if (tls.exists() && !tls.at("certResolver").exists()) {
             return Stream.empty();
         }

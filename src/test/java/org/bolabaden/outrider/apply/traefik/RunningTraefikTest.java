@@ -140,7 +140,7 @@ class RunningTraefikTest {
                 templates: [{input: "builtin:traefik-http", output: out/ours.yaml}]
                 """.formatted(FreePorts.next()));
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
-        new TraefikMemory(Optional.empty(), Optional.empty(), List.of(), Optional.of("staff@file"), List.of())
+        new SavedTraefikState(Optional.empty(), Optional.empty(), List.of(), Optional.of("staff@file"), List.of())
                 .write(directory);
 
         assertThat(routers(RunningTraefik.asked(settings), settings).services().values())
@@ -150,7 +150,7 @@ class RunningTraefikTest {
 
     @Test
     void whatGuardedAServiceIsKnownAfterARestart() throws Exception {
-        TraefikMemory memory = new TraefikMemory(
+        SavedTraefikState memory = new SavedTraefikState(
                 Optional.of(new TraefikVersion(3, 3, 7)),
                 Optional.of(true),
                 List.of(ForeignRouter.of("app@docker", "Host(`app.example.org`)", List.of("auth@docker"), false, 0)
@@ -168,6 +168,6 @@ class RunningTraefikTest {
 
         memory.write(directory);
 
-        assertThat(TraefikMemory.read(directory)).isEqualTo(memory);
+        assertThat(SavedTraefikState.read(directory)).isEqualTo(memory);
     }
 }

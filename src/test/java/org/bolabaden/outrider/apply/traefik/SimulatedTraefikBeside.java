@@ -2,14 +2,14 @@ package org.bolabaden.outrider.apply.traefik;
 
 import java.util.Collection;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.model.TraefikBeside;
+import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 
 /** Plans Outrider's routers as {@link RunningTraefik} does, from snapshots that the simulation hands over. */
-public final class SimulatedTraefikBeside implements TraefikBeside {
+public final class SimulatedTraefikBeside implements LocalTraefikModel {
 
     private ForeignConfiguration around = ForeignConfiguration.UNKNOWN;
     private List<ForeignRouter> guards = List.of();

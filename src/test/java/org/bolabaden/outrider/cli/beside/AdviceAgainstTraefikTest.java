@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +117,9 @@ class AdviceAgainstTraefikTest {
                     .until(() -> TraefikApi.at(URI.create("http://" + address)).list("entrypoints"), any -> true);
             assertThat(entryPoints).singleElement().satisfies(one -> {
                 assertThat(one.path("name").asText()).isEqualTo(entryPoint);
-                assertThat(new KeyTree(one).at("proxyProtocol", "trustedIPs").texts())
+                assertThat(new TraefikConfigTree(one)
+                                .at("proxyProtocol", "trustedIPs")
+                                .texts())
                         .isEqualTo(DescribedTraefik.NODES);
             });
         } finally {

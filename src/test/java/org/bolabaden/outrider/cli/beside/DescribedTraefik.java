@@ -112,9 +112,9 @@ final class DescribedTraefik {
     }
 
     /** On the node 10.8.0.1. */
-    TraefikNeeds needs() throws IOException {
+    TraefikRequirements needs() throws IOException {
         TraefikContainer traefik = TraefikChoice.among(List.of(inspected), Optional.empty());
-        return new TraefikNeeds(
+        return new TraefikRequirements(
                 traefik,
                 StaticConfiguration.of(traefik, path -> Optional.ofNullable(files.get(path))),
                 Optional.empty(),

@@ -47,7 +47,7 @@ class RedeployTargetTest {
     }
 
     private RedeployTarget find(String name) throws IOException {
-        return RedeployTarget.find(name, services, applications, new LeftDrains(List.of()));
+        return RedeployTarget.find(name, services, applications, new LeftoverDrains(List.of()));
     }
 
     private List<String> taken(String name) throws IOException {
@@ -84,7 +84,7 @@ class RedeployTargetTest {
                         "a",
                         List.of(service("a.example.org", "node1"), service("a.example.net", "node1")),
                         List.of(),
-                        new LeftDrains(List.of())))
+                        new LeftoverDrains(List.of())))
                 .hasMessage("'a' is ambiguous, it matches a.example.org, a.example.net: name one of them");
     }
 
@@ -101,7 +101,7 @@ class RedeployTargetTest {
                 .toList();
 
         RedeployTarget target =
-                RedeployTarget.find(name, elsewhere, List.of(), LeftDrains.of(drains, new NodeName("node1")));
+                RedeployTarget.find(name, elsewhere, List.of(), LeftoverDrains.of(drains, new NodeName("node1")));
 
         assertThat(target.services()).isEqualTo(elsewhere.subList(0, 2));
         assertThat(target.leftOut()).containsExactly("shop.example.org/node1:80", "cart.example.org/node1:80");
@@ -118,7 +118,7 @@ class RedeployTargetTest {
                                 "by",
                                 node,
                                 "reason",
-                                LeftDrains.reason(typed))),
+                                LeftoverDrains.reason(typed))),
                 DrainsJson.Drain.class);
     }
 }

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.endtoend.rig.NodeOutrider;
 import org.bolabaden.outrider.endtoend.rig.Source;
 import org.bolabaden.outrider.endtoend.rig.Visit;
 import org.bolabaden.outrider.endtoend.rig.Visitor;
-import org.bolabaden.outrider.fleet.peers.proof.Seal;
+import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -186,7 +186,9 @@ class SharedCertificatesIT {
         try (Visitor peer = birch.visitor(birch.privateAddress())) {
             return peer.ask(
                     alder,
-                    Visit.of(url).with("Authorization", "Bearer " + token).with(Seal.HEADER, new Seal().publicKey()));
+                    Visit.of(url)
+                            .with("Authorization", "Bearer " + token)
+                            .with(EncryptedKeyExchange.HEADER, new EncryptedKeyExchange().publicKey()));
         }
     }
 

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.fleet.discovery.offers.EntryPointSummary;
 import org.bolabaden.outrider.fleet.discovery.own.OwnEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,7 @@ class EntryPointDriftTest {
             """;
 
     private static EntryPointSummary summary(String yaml) {
-        KeyTree listed = FileAdapter.yaml(yaml).at("entryPoints");
+        TraefikConfigTree listed = FileAdapter.yaml(yaml).at("entryPoints");
         TraefikConfig files = FileAdapter.of(FileAdapter.yaml(yaml), FileAdapter.PROVIDER);
         TraefikConfig config = new TraefikConfig(
                 listed.keys().stream()

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
@@ -84,7 +84,8 @@ class RequestRoutersTest {
                 URI.create("https://10.8.0.1:443"),
                 Optional.of(URI.create("http://10.8.0.1")),
                 new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
-                List.of(Offers.route(SHOP).with(EdgeScheme.HTTP, new OfferedVariant(24, 24, "", HopNeeds.NONE))),
+                List.of(Offers.route(SHOP)
+                        .with(EdgeScheme.HTTP, new OfferedVariant(24, 24, "", HeaderHopRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),

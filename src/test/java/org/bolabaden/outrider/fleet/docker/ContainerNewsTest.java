@@ -66,8 +66,9 @@ class ContainerNewsTest {
             }
         }
 
-        Map<UpdateNote, Set<String>> told = UpdateNote.read(updates.entries().stream());
-        assertThat(told.keySet().stream().map(UpdateNote::step).findFirst()).isEqualTo(Optional.ofNullable(step));
+        Map<UpdateAnnouncement, Set<String>> told = UpdateAnnouncement.read(updates.entries().stream());
+        assertThat(told.keySet().stream().map(UpdateAnnouncement::step).findFirst())
+                .isEqualTo(Optional.ofNullable(step));
         assertThat(told.values()).allMatch(Set.of(REQUEST)::equals);
         assertThat(removed.containsKey(REQUEST)).isEqualTo(crash);
     }

@@ -81,7 +81,8 @@ class ViewDifferencesTest {
         look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(60));
         assertThat(told()).containsExactly("peers_disagree");
         assertThat(events.getFirst().reason().orElseThrow())
-                .contains("node2 sees backends on node3 as down, but this node sees them as up: shop/node3:81, site/node3:80");
+                .contains(
+                        "node2 sees backends on node3 as down, but this node sees them as up: shop/node3:81, site/node3:80");
 
         look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(2));
         assertThat(told()).containsExactly("peers_disagree", "peers_agree");

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
@@ -48,7 +48,7 @@ final class DecidingNode {
     private final Map<NodeName, OwnReport> heard = new HashMap<>();
     private Map<NodeName, Instant> dead = Map.of();
     private Optional<NodeContainers> docker = Optional.empty();
-    private Optional<TraefikReading> traefik = Optional.empty();
+    private Optional<TraefikPollResult> traefik = Optional.empty();
     private RoutingMemory memory;
     private long readings;
     private boolean besideEarlierRelease;
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = RoutingMemory.of(SavedRouting.NONE, files, NodeMark.random(), now);
+        this.memory = RoutingMemory.of(SavedRouting.NONE, files, HopSecret.random(), now);
     }
 
     DecidingNode restarted(Routing last, Instant now) {
@@ -87,14 +87,14 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = RoutingMemory.of(saved, files, NodeMark.random(), now);
+        memory = RoutingMemory.of(saved, files, HopSecret.random(), now);
         heard.clear();
         return this;
     }
 
     DecidingNode reads(TraefikConfig config) {
-        traefik = Optional.of(TraefikReading.of(
-                traefik.map(TraefikReading::number).orElse(0L) + ++readings,
+        traefik = Optional.of(TraefikPollResult.of(
+                traefik.map(TraefikPollResult::number).orElse(0L) + ++readings,
                 config,
                 Optional.empty(),
                 TraefikPoller.edge(files),

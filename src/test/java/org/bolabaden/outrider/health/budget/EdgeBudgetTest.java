@@ -34,7 +34,7 @@ class EdgeBudgetTest {
             answersAfter(90);
             assertThat(budget.spend(Cost.HANDSHAKE)).isZero();
         }
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.PROMPT);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.PROMPT);
     }
 
     @Test
@@ -87,25 +87,25 @@ class EdgeBudgetTest {
     void anEdgeIsSlowFromItsThirdLateAnswerUntilItGivesNoMore() {
         answersAfter(600);
         answersAfter(600);
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.PROMPT);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.PROMPT);
 
         answersAfter(600);
         answersAfter(1);
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.SLOW);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.SLOW);
 
         now += millis(8_000);
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.PROMPT);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.PROMPT);
     }
 
     @Test
     void anEdgeThatHasStoodStillOnceIsNotSlow() {
         timesOut();
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.STALLED);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.STALLED);
 
         for (int waitedTogether = 0; waitedTogether < 5; waitedTogether++) {
             budget.answered(millis(4_000));
         }
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.PROMPT);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.PROMPT);
     }
 
     @Test
@@ -118,7 +118,7 @@ class EdgeBudgetTest {
         budget.missed();
 
         assertThat(budget.isBehind()).isFalse();
-        assertThat(budget.speed()).isEqualTo(EdgeSpeed.PROMPT);
+        assertThat(budget.speed()).isEqualTo(EdgeLatency.PROMPT);
     }
 
     @Test

@@ -49,7 +49,7 @@ class FlapDampingSimulationTest {
                     tally::count,
                     new NobodyElsewhere(),
                     CheckPacing.CLOSE,
-                    ExtraChecks.NONE);
+                    OnDemandChecks.NONE);
             board.replace(List.of(backend));
         }
 

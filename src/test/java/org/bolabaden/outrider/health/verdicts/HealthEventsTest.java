@@ -33,7 +33,7 @@ class HealthEventsTest {
             change -> events.of(change).ifPresent(told::add),
             new NobodyElsewhere(),
             CheckPacing.CLOSE,
-            ExtraChecks.NONE);
+            OnDemandChecks.NONE);
 
     HealthEventsTest() {
         board.replace(List.of(BACKEND));

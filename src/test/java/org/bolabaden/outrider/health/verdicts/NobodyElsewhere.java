@@ -21,8 +21,8 @@ public record NobodyElsewhere() implements ReachabilityCheck {
     public void ask() {}
 
     @Override
-    public void isolated(Isolation isolation) {}
+    public void isolated(SuspectedPartition isolation) {}
 
     @Override
-    public void ended(Isolation isolation, String why) {}
+    public void ended(SuspectedPartition isolation, String why) {}
 }

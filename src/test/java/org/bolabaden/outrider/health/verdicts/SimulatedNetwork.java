@@ -76,7 +76,7 @@ final class SimulatedNetwork implements ReachabilityCheck {
                 this::changed,
                 this,
                 CheckPacing.CLOSE,
-                ExtraChecks.NONE);
+                OnDemandChecks.NONE);
         board.replace(backends);
         backends.forEach(backend -> {
             Target target = new Target(backend);
@@ -225,12 +225,12 @@ final class SimulatedNetwork implements ReachabilityCheck {
     }
 
     @Override
-    public void isolated(Isolation isolation) {
+    public void isolated(SuspectedPartition isolation) {
         events.add("isolated: " + isolation.reason());
     }
 
     @Override
-    public void ended(Isolation isolation, String why) {
+    public void ended(SuspectedPartition isolation, String why) {
         events.add("isolation_ended: " + why);
     }
 }

@@ -121,9 +121,9 @@ class CertificateWatchTest {
         engine.close();
     }
 
-    private Optional<ShownChain> handshake(Target target) {
+    private Optional<PresentedChain> handshake(Target target) {
         asked.add(target);
-        return ShownChain.at(answering.orElse(target.address()), target.host());
+        return PresentedChain.at(answering.orElse(target.address()), target.host());
     }
 
     private static TestingHttpServer showing(TestAuthority.Issued issued) throws Exception {

@@ -28,11 +28,11 @@ class HandshakesTest {
     private static final Endpoint TRAEFIK = new Endpoint("127.0.0.1", 443);
     private static final Endpoint HAPROXY = new Endpoint("127.0.0.1", 8443);
 
-    private static ShownChain wildcard;
-    private static ShownChain renewed;
-    private static ShownChain ofShop;
+    private static PresentedChain wildcard;
+    private static PresentedChain renewed;
+    private static PresentedChain ofShop;
 
-    private final Map<Target, ShownChain> shown = new HashMap<>();
+    private final Map<Target, PresentedChain> shown = new HashMap<>();
     private final List<Target> asked = new ArrayList<>();
     private long now;
     private final EdgeBudget budget = new EdgeBudget(() -> now);
@@ -41,13 +41,13 @@ class HandshakesTest {
     @BeforeAll
     static void issue(@TempDir Path directory) throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("ca"));
-        wildcard = new ShownChain(authority.issue("*.example.org").keyed().chain());
-        renewed = new ShownChain(authority.issue("*.example.org").keyed().chain());
-        ofShop = new ShownChain(authority.issue("shop.example.org").keyed().chain());
+        wildcard = new PresentedChain(authority.issue("*.example.org").keyed().chain());
+        renewed = new PresentedChain(authority.issue("*.example.org").keyed().chain());
+        ofShop = new PresentedChain(authority.issue("shop.example.org").keyed().chain());
     }
 
     /** A target without a chain hangs until the handshake's timeout. */
-    private Optional<ShownChain> handshake(Target target) {
+    private Optional<PresentedChain> handshake(Target target) {
         asked.add(target);
         if (!shown.containsKey(target)) {
             now += Duration.ofSeconds(2).toNanos();
@@ -61,7 +61,7 @@ class HandshakesTest {
                 .toList();
     }
 
-    private void serve(List<Target> targets, ShownChain chain) {
+    private void serve(List<Target> targets, PresentedChain chain) {
         targets.forEach(target -> shown.put(target, chain));
     }
 
@@ -171,7 +171,7 @@ class HandshakesTest {
         pass(5);
 
         assertThat(result(site).shown()).isEmpty();
-        assertThat(result(site).answer()).isEqualTo(EdgeAnswer.of(wildcard, site.host()));
+        assertThat(result(site).answer()).isEqualTo(TlsHandshakeResult.of(wildcard, site.host()));
     }
 
     @Test

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.health.outliers.SiteErrors;
 import org.bolabaden.outrider.report.frontdoor.ProxyRoute.Trait;
 import org.bolabaden.outrider.report.frontdoor.SiteProbeResult.Kind;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +25,8 @@ class RouteHealthTest {
     private static final SiteProbe PAGE =
             SiteProbe.request(new Endpoint("127.0.0.1", 443), true, "shop.example.org", "/");
     private static final ProxyRoute SHOP =
-            ProxyRoute.pending(Facts.TRAEFIK, "shop", PAGE.host()).asking(PAGE);
-    private static final ProxyRoute BY_HAND = ProxyRoute.pending(Facts.HAPROXY, "shop", PAGE.host())
+            ProxyRoute.pending(VerdictInput.TRAEFIK, "shop", PAGE.host()).asking(PAGE);
+    private static final ProxyRoute BY_HAND = ProxyRoute.pending(VerdictInput.HAPROXY, "shop", PAGE.host())
             .asking(PAGE)
             .with(Trait.HAND_WRITTEN, true)
             .with(Trait.UNSURE, true);
@@ -230,7 +230,7 @@ class RouteHealthTest {
     @Test
     void whatHasWorkedIsRememberedWhileTheContainerIsReplaced() {
         start(OWN);
-        record.follow(ProxyRoute.pending(Facts.TRAEFIK, "shop", PAGE.host()), now);
+        record.follow(ProxyRoute.pending(VerdictInput.TRAEFIK, "shop", PAGE.host()), now);
         run(100, SERVED);
         assertThat(sent).isEmpty();
 
@@ -326,7 +326,7 @@ class RouteHealthTest {
             String server, int sentBefore, int sends, int newSessions, Result expected) {
         SiteProbeResult taken = SiteProbeResult.without(Kind.ANSWERED, "is taken");
         record = new RouteHealth(
-                ProxyRoute.pending(Facts.HAPROXY, "db", "").asking(SiteProbe.connection(PAGE.address())), now);
+                ProxyRoute.pending(VerdictInput.HAPROXY, "db", "").asking(SiteProbe.connection(PAGE.address())), now);
 
         for (int turn = 1; turn <= 4; turn++) {
             record.visitors()
@@ -432,7 +432,7 @@ class RouteHealthTest {
     @Test
     void theErrorsOfAnUpdateAreNoWarningAfterIt() {
         start(OWN);
-        record.follow(ProxyRoute.pending(Facts.TRAEFIK, "shop", PAGE.host()), now);
+        record.follow(ProxyRoute.pending(VerdictInput.TRAEFIK, "shop", PAGE.host()), now);
         run(20, SERVED);
         record.follow(OWN, now);
         run(2, SERVED);

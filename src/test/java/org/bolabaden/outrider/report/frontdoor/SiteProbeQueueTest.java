@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.report.verdict.Facts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +77,8 @@ class SiteProbeQueueTest {
         Endpoint address = new Endpoint("127.0.0.1", edge.getLocalPort());
         for (int site = 0; site < sites; site++) {
             String host = "site" + site + ".test";
-            queue.add(ProxyRoute.pending(Facts.TRAEFIK, host, host), SiteProbe.request(address, false, host, "/"));
+            queue.add(
+                    ProxyRoute.pending(VerdictInput.TRAEFIK, host, host), SiteProbe.request(address, false, host, "/"));
         }
     }
 

@@ -232,13 +232,14 @@ class HistoryStageTest {
         UptimeFiles files = new UptimeFiles(directory, why -> {});
         Journal journal = new Journal(directory.resolve("incidents.jsonl"), HistoryStage.INCIDENT_BYTES);
         Random random = new Random(1);
-        Map<String, LastHours> all = new HashMap<>();
+        Map<String, LastDayUptime> all = new HashMap<>();
         IntStream.range(0, 1_000)
                 .forEach(i -> all.put(
-                        "service:" + Integer.toString(random.nextInt(1 << 30), 36) + ".example.org", new LastHours()));
+                        "service:" + Integer.toString(random.nextInt(1 << 30), 36) + ".example.org",
+                        new LastDayUptime()));
         condition = Condition.DOWN;
         for (long day = 20_000; day < 20_370; day++) {
-            for (LastHours hours : all.values()) {
+            for (LastDayUptime hours : all.values()) {
                 hours.add(day * 24, 85_000, false, 900);
                 hours.add(day * 24, random.nextInt(1_400), true, 0);
             }

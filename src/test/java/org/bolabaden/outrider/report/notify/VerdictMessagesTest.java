@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.CrashLoops;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -27,8 +27,8 @@ class VerdictMessagesTest {
     private final List<String> headlines = new ArrayList<>();
     private Set<String> muted = Set.of();
 
-    private static Facts.OfService site(String name, String node, boolean up) {
-        Facts.OfBackend backend = new Facts.OfBackend(
+    private static VerdictInput.OfService site(String name, String node, boolean up) {
+        VerdictInput.OfBackend backend = new VerdictInput.OfBackend(
                 node + ":80",
                 node,
                 up ? BackendVerdict.Status.UP : BackendVerdict.Status.DOWN,
@@ -37,19 +37,21 @@ class VerdictMessagesTest {
                 false,
                 Heard.START,
                 "refused");
-        return new Facts.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
+        return new VerdictInput.OfService(name, true, List.of(backend), List.of(), Optional.empty(), Optional.empty());
     }
 
-    private static Verdict verdict(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
+    private static Verdict verdict(VerdictInput.Contact birch, List<Cause> noted, VerdictInput.OfService... services) {
         return Verdict.of(facts(birch, noted, services));
     }
 
-    private static Facts facts(Facts.Contact birch, List<Cause> noted, Facts.OfService... services) {
-        return new Facts(
+    private static VerdictInput facts(
+            VerdictInput.Contact birch, List<Cause> noted, VerdictInput.OfService... services) {
+        return new VerdictInput(
                 Heard.START,
                 List.of(
-                        new Facts.OfNode("alder", Facts.Contact.ANSWERS, Heard.START, "", Map.of(), false),
-                        new Facts.OfNode("birch", birch, Heard.START, "timeout", Map.of(), false)),
+                        new VerdictInput.OfNode(
+                                "alder", VerdictInput.Contact.ANSWERS, Heard.START, "", Map.of(), false),
+                        new VerdictInput.OfNode("birch", birch, Heard.START, "timeout", Map.of(), false)),
                 List.of(services),
                 List.of(),
                 Optional.empty(),
@@ -57,7 +59,7 @@ class VerdictMessagesTest {
     }
 
     private static Verdict wiki(boolean up, Cause... noted) {
-        return verdict(Facts.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
+        return verdict(VerdictInput.Contact.ANSWERS, List.of(noted), site("wiki", "alder", up));
     }
 
     private void lasts(int seconds, Verdict verdict) {
@@ -135,8 +137,20 @@ class VerdictMessagesTest {
 
     @Test
     void aDeadNodeIsOneMessageThatNamesItsSites() {
-        lasts(30, verdict(Facts.Contact.SILENT, List.of(), site("shop", "birch", false), site("wiki", "birch", false)));
-        lasts(30, verdict(Facts.Contact.ANSWERS, List.of(), site("shop", "birch", true), site("wiki", "birch", true)));
+        lasts(
+                30,
+                verdict(
+                        VerdictInput.Contact.SILENT,
+                        List.of(),
+                        site("shop", "birch", false),
+                        site("wiki", "birch", false)));
+        lasts(
+                30,
+                verdict(
+                        VerdictInput.Contact.ANSWERS,
+                        List.of(),
+                        site("shop", "birch", true),
+                        site("wiki", "birch", true)));
 
         assertThat(titles())
                 .containsExactly(
@@ -146,7 +160,7 @@ class VerdictMessagesTest {
 
     @Test
     void aSilentNodeWithoutBackendsIsReportedButARestartOfItsOutriderIsNot() {
-        Verdict silent = verdict(Facts.Contact.SILENT, List.of(), site("wiki", "alder", true));
+        Verdict silent = verdict(VerdictInput.Contact.SILENT, List.of(), site("wiki", "alder", true));
         lasts(15, silent);
         lasts(60, wiki(true));
         assertThat(sent).isEmpty();
@@ -272,7 +286,7 @@ class VerdictMessagesTest {
     @Test
     void aSiteThatIsRemovedHasNotRecovered() {
         lasts(20, wiki(false));
-        lasts(20, verdict(Facts.Contact.ANSWERS, List.of()));
+        lasts(20, verdict(VerdictInput.Contact.ANSWERS, List.of()));
 
         assertThat(titles()).containsExactly("wiki is down", "wiki is no longer listed as down, after 20 s");
     }
@@ -297,14 +311,16 @@ class VerdictMessagesTest {
     }
 
     /** Shop and wiki have a container on alder, which is up or not, and each one on birch that has the given state. Both are being updated. */
-    private static Verdict twins(boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, Facts.Contact birch) {
-        Facts facts = facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
+    private static Verdict twins(
+            boolean onAlder, boolean shopOnBirch, boolean wikiOnBirch, VerdictInput.Contact birch) {
+        VerdictInput facts =
+                facts(birch, List.of(), twin("shop", onAlder, shopOnBirch), twin("wiki", onAlder, wikiOnBirch));
         Verdict verdict = Verdict.of(facts);
         return verdict.allowing(UpdateGrace.of(facts, verdict, Set.of("shop", "wiki"), Set.of("shop", "wiki")));
     }
 
-    private static Facts.OfService twin(String name, boolean onAlder, boolean onBirch) {
-        return new Facts.OfService(
+    private static VerdictInput.OfService twin(String name, boolean onAlder, boolean onBirch) {
+        return new VerdictInput.OfService(
                 name,
                 true,
                 List.of(
@@ -316,9 +332,9 @@ class VerdictMessagesTest {
     }
 
     private void wikiFailsOnBirch(int seconds, boolean shopToo) {
-        lasts(20, twins(true, true, true, Facts.Contact.ANSWERS));
+        lasts(20, twins(true, true, true, VerdictInput.Contact.ANSWERS));
         heard.hears(Heard.down("wiki", "birch:80"));
-        lasts(seconds, twins(true, !shopToo, false, Facts.Contact.ANSWERS));
+        lasts(seconds, twins(true, !shopToo, false, VerdictInput.Contact.ANSWERS));
     }
 
     @Test
@@ -330,7 +346,7 @@ class VerdictMessagesTest {
         }
         wikiFailsOnBirch(12, false);
         heard.hears(Event.info("backend_absent").service("wiki").backend("birch:80"));
-        lasts(600, twins(true, true, true, Facts.Contact.ANSWERS));
+        lasts(600, twins(true, true, true, VerdictInput.Contact.ANSWERS));
 
         assertThat(sent).isEmpty();
     }
@@ -349,14 +365,14 @@ class VerdictMessagesTest {
     @Test
     void anOutageDuringAnUpdateDoesNotWait() {
         wikiFailsOnBirch(20, false);
-        lasts(11, twins(false, true, false, Facts.Contact.ANSWERS));
+        lasts(11, twins(false, true, false, VerdictInput.Contact.ANSWERS));
 
         assertThat(titles()).containsExactly("all backends on alder are down; wiki is down");
     }
 
     @Test
     void aDeadNodeDoesNotWaitAlthoughTwinsServe() {
-        lasts(11, twins(true, false, false, Facts.Contact.SILENT));
+        lasts(11, twins(true, false, false, VerdictInput.Contact.SILENT));
 
         assertThat(titles()).containsExactly("birch is down");
     }

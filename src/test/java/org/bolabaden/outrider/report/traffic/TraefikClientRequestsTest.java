@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.peers.CheckNotices.Checked;
+import org.bolabaden.outrider.fleet.peers.CheckCountReports.Checked;
 import org.bolabaden.outrider.fleet.traefik.TraefikSeries;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;

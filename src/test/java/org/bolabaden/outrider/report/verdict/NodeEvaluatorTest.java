@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.UpdateNote;
+import org.bolabaden.outrider.fleet.docker.UpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.UpdateStep;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +47,7 @@ class NodeEvaluatorTest {
                 name,
                 name,
                 result,
-                VisitorStep.CONTAINER,
+                RequestPathStep.CONTAINER,
                 "GET / is answered with 502",
                 "Write a line.",
                 "Requests go to birch:80");
@@ -64,7 +64,7 @@ class NodeEvaluatorTest {
                 Map.of(BACKEND.id(), BackendHealth.adopted(NOW, InetAddress.getLoopbackAddress())),
                 Proxies.SILENT,
                 EventSilences.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
-                List.of(new Facts.OfNode("alder", Facts.Contact.ANSWERS, NOW, "", Map.of(), false)),
+                List.of(new VerdictInput.OfNode("alder", VerdictInput.Contact.ANSWERS, NOW, "", Map.of(), false)),
                 Optional.empty(),
                 Map.of(),
                 List.of(),
@@ -196,7 +196,7 @@ class NodeEvaluatorTest {
         "endless restarts,70 STARTED FAILED;1 UNDER_WAY FAILED;70 STARTED FAILED,1 service is down: site"
     })
     void anOrderlyUpdateHasTwoMinutes(String story, String phases, String headline) {
-        Updates updates = Updates.NONE;
+        UpdateTimers updates = UpdateTimers.NONE;
         Instant now = NOW;
         String said = "";
         for (String phase : phases.split(";")) {
@@ -208,7 +208,7 @@ class NodeEvaluatorTest {
                                 ? Map.of()
                                 : Map.of(
                                         "site",
-                                        new UpdateNote(
+                                        new UpdateAnnouncement(
                                                 UpdateStep.valueOf(words[1]),
                                                 words.length > 3 ? Long.parseLong(words[3]) : 1)),
                         now);
@@ -225,7 +225,8 @@ class NodeEvaluatorTest {
     void whatOnlyADrainedNodeCarriesIsOutAsPlanned(boolean drained, Condition expected) {
         NodeState usual = state(PLAN);
         Cause refused = Cause.ofOutage(CauseKind.TURN, "site", "site is refused", "", "", NOW, List.of("site"));
-        Facts.OfNode birch = new Facts.OfNode(BACKEND.node().value(), Facts.Contact.SILENT, NOW, "", Map.of(), drained);
+        VerdictInput.OfNode birch = new VerdictInput.OfNode(
+                BACKEND.node().value(), VerdictInput.Contact.SILENT, NOW, "", Map.of(), drained);
 
         Verdict verdict = judge(new NodeState(
                 NOW,
@@ -247,7 +248,8 @@ class NodeEvaluatorTest {
     @ParameterizedTest
     @CsvSource({"500,false", "404,true", "503,true"})
     void aSuccessorThatKeepsAnsweringWithItsOwnErrorIsNoLongerUpdating(int status, boolean excused) {
-        Updates updates = Updates.NONE.hearing(Map.of("site", new UpdateNote(UpdateStep.STARTED, 1)), NOW);
+        UpdateTimers updates =
+                UpdateTimers.NONE.hearing(Map.of("site", new UpdateAnnouncement(UpdateStep.STARTED, 1)), NOW);
         Verdict verdict = Verdict.of(
                 state(PLAN, RouteEvidence.of("site", "site", Result.FAILED, RouteEvidence.answeredWith(status))),
                 Set.of("site"));

@@ -10,13 +10,13 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.report.verdict.Facts.Contact;
+import org.bolabaden.outrider.report.verdict.VerdictInput.Contact;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,12 +24,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerdictTest {
     private static final Instant NOW = Instant.parse("2026-11-28T10:00:00Z");
 
-    private static Facts.OfBackend on(String node, Status status) {
-        return new Facts.OfBackend(node + ":80", node, status, status == Status.UP, false, false, NOW, "refused");
+    private static VerdictInput.OfBackend on(String node, Status status) {
+        return new VerdictInput.OfBackend(
+                node + ":80", node, status, status == Status.UP, false, false, NOW, "refused");
     }
 
-    private static Facts.OfBackend untrusted(String node) {
-        return new Facts.OfBackend(
+    private static VerdictInput.OfBackend untrusted(String node) {
+        return new VerdictInput.OfBackend(
                 node + ":443",
                 node,
                 Status.DOWN,
@@ -41,38 +42,38 @@ class VerdictTest {
                 Optional.of(CheckFault.UNTRUSTED_CERTIFICATE));
     }
 
-    private static Facts.OfService site(String name, Facts.OfBackend... backends) {
-        return new Facts.OfService(name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
+    private static VerdictInput.OfService site(String name, VerdictInput.OfBackend... backends) {
+        return new VerdictInput.OfService(name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
     }
 
-    private static Verdict of(Contact second, Facts.OfService... services) {
+    private static Verdict of(Contact second, VerdictInput.OfService... services) {
         return of(second, List.of(), services);
     }
 
-    private static Verdict of(Contact second, List<Cause> noted, Facts.OfService... services) {
-        return Verdict.of(new Facts(
+    private static Verdict of(Contact second, List<Cause> noted, VerdictInput.OfService... services) {
+        return Verdict.of(new VerdictInput(
                 NOW,
                 List.of(
-                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
-                        new Facts.OfNode("b", second, NOW, "", Map.of(), false)),
+                        new VerdictInput.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new VerdictInput.OfNode("b", second, NOW, "", Map.of(), false)),
                 List.of(services),
                 List.of(),
                 Optional.empty(),
                 noted));
     }
 
-    private static Facts.OfName fails(String host, VisitorStep step, boolean outage, String... services) {
+    private static VerdictInput.OfName fails(String host, RequestPathStep step, boolean outage, String... services) {
         StepFault fault = new StepFault(
                 step, step.word(), "no " + step.word(), "why " + step.word(), "mend " + step.word(), outage);
-        return new Facts.OfName(new NameFault(host, fault), "b", List.of(services));
+        return new VerdictInput.OfName(new NameFault(host, fault), "b", List.of(services));
     }
 
-    private static Verdict of(List<Facts.OfName> names, Facts.OfService... services) {
-        return Verdict.of(new Facts(
+    private static Verdict of(List<VerdictInput.OfName> names, VerdictInput.OfService... services) {
+        return Verdict.of(new VerdictInput(
                 NOW,
                 List.of(
-                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
-                        new Facts.OfNode("b", Contact.ANSWERS, NOW, "", Map.of(), false)),
+                        new VerdictInput.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new VerdictInput.OfNode("b", Contact.ANSWERS, NOW, "", Map.of(), false)),
                 List.of(services),
                 List.of(),
                 Optional.empty(),
@@ -82,7 +83,8 @@ class VerdictTest {
 
     @Test
     void aNameThatHasNotEvenBecomeAServiceIsDown() {
-        Verdict verdict = of(List.of(fails("blog", VisitorStep.OWNER_ROUTER, true)), site("www", on("a", Status.UP)));
+        Verdict verdict =
+                of(List.of(fails("blog", RequestPathStep.OWNER_ROUTER, true)), site("www", on("a", Status.UP)));
 
         assertThat(verdict.headline()).isEqualTo("1 site is down: blog");
         assertThat(verdict.isOk()).isFalse();
@@ -92,9 +94,9 @@ class VerdictTest {
     @ParameterizedTest
     @CsvSource({"1, All sites are up", "3, 1 site is down"})
     void theProxyGetsAMomentToSwitchToAHealthyBackup(int seconds, String headline) {
-        var dead =
-                new Facts.OfBackend("a:80", "a", Status.DOWN, true, false, false, NOW.minusSeconds(seconds), "refused");
-        var backup = new Facts.OfBackend("b:80", "b", Status.UP, false, false, false, NOW, "");
+        var dead = new VerdictInput.OfBackend(
+                "a:80", "a", Status.DOWN, true, false, false, NOW.minusSeconds(seconds), "refused");
+        var backup = new VerdictInput.OfBackend("b:80", "b", Status.UP, false, false, false, NOW, "");
 
         assertThat(of(Contact.ANSWERS, site("www", dead, backup)).headline()).startsWith(headline);
     }
@@ -102,7 +104,7 @@ class VerdictTest {
     @Test
     void aRefusedTwinIsTroubleWhileAnotherServes() {
         Verdict verdict =
-                of(List.of(fails("www", VisitorStep.OWNER_ROUTER, true, "www")), site("www", on("a", Status.UP)));
+                of(List.of(fails("www", RequestPathStep.OWNER_ROUTER, true, "www")), site("www", on("a", Status.UP)));
 
         assertThat(verdict.headline()).isEqualTo("All sites are up; www has no owner_router");
     }
@@ -110,20 +112,20 @@ class VerdictTest {
     @Test
     void aCertificateThatIsOnItsWayDoesNotHideTheFaultOfItsContainer() {
         StepFault ordering =
-                new StepFault(VisitorStep.CERTIFICATE, StepFault.AWAITED, "no certificate yet", "", "wait", false);
-        Facts.OfName awaited = new Facts.OfName(new NameFault("www", ordering), "a", List.of("www"));
+                new StepFault(RequestPathStep.CERTIFICATE, StepFault.AWAITED, "no certificate yet", "", "wait", false);
+        VerdictInput.OfName awaited = new VerdictInput.OfName(new NameFault("www", ordering), "a", List.of("www"));
 
-        Verdict verdict =
-                of(List.of(awaited, fails("www", VisitorStep.CONTAINER, false, "www")), site("www", untrusted("b")));
+        Verdict verdict = of(
+                List.of(awaited, fails("www", RequestPathStep.CONTAINER, false, "www")), site("www", untrusted("b")));
 
         assertThat(verdict.causes()).extracting(Cause::next).containsExactly("mend container", "wait");
     }
 
     @Test
     void theCauseIsTheFirstStepThatFails() {
-        Facts.OfName dns = fails("www", VisitorStep.DNS, false, "www");
-        Facts.OfName certificate = fails("www", VisitorStep.CERTIFICATE, false, "www");
-        Facts.OfName container = fails("www", VisitorStep.CONTAINER, false, "www");
+        VerdictInput.OfName dns = fails("www", RequestPathStep.DNS, false, "www");
+        VerdictInput.OfName certificate = fails("www", RequestPathStep.CERTIFICATE, false, "www");
+        VerdictInput.OfName container = fails("www", RequestPathStep.CONTAINER, false, "www");
 
         Verdict all = of(List.of(container, certificate, dns), site("www", untrusted("b")));
         Verdict inDns = of(List.of(container, certificate), site("www", untrusted("b")));
@@ -139,7 +141,8 @@ class VerdictTest {
 
     @Test
     void aMissingRecordDoesNotHideADeadContainer() {
-        Verdict verdict = of(List.of(fails("www", VisitorStep.DNS, false, "www")), site("www", on("b", Status.DOWN)));
+        Verdict verdict =
+                of(List.of(fails("www", RequestPathStep.DNS, false, "www")), site("www", on("b", Status.DOWN)));
 
         assertThat(verdict.causes()).extracting(Cause::title).containsExactly("www is down", "www has no dns");
     }
@@ -148,8 +151,8 @@ class VerdictTest {
     void twoContainersWithMistakesAreNotBlamedOnTheirNodesDocker() {
         Verdict verdict = of(
                 List.of(
-                        fails("www", VisitorStep.CONTAINER, false, "www"),
-                        fails("shop", VisitorStep.CONTAINER, false, "shop")),
+                        fails("www", RequestPathStep.CONTAINER, false, "www"),
+                        fails("shop", RequestPathStep.CONTAINER, false, "shop")),
                 site("www", on("b", Status.DOWN)),
                 site("shop", on("b", Status.DOWN)));
 
@@ -200,7 +203,7 @@ class VerdictTest {
         Verdict verdict = of(
                 Contact.ANSWERS,
                 site("db", on("a", Status.DOWN)),
-                new Facts.OfService(
+                new VerdictInput.OfService(
                         "shop",
                         true,
                         List.of(on("b", Status.DOWN)),
@@ -220,8 +223,8 @@ class VerdictTest {
                 .isEqualTo("1 site is being checked");
     }
 
-    private static Facts.OfBackend drained(String node) {
-        return new Facts.OfBackend(node + ":80", node, Status.UP, false, false, true, NOW, "drained");
+    private static VerdictInput.OfBackend drained(String node) {
+        return new VerdictInput.OfBackend(node + ":80", node, Status.UP, false, false, true, NOW, "drained");
     }
 
     @Test
@@ -256,7 +259,7 @@ class VerdictTest {
 
     @Test
     void aServiceInPanicDegradesTheStatus() {
-        Facts.OfService panicking = new Facts.OfService(
+        VerdictInput.OfService panicking = new VerdictInput.OfService(
                 "www", true, List.of(on("a", Status.UP)), List.of(), Optional.of("1 of 3 is up"), Optional.empty());
 
         assertThat(of(Contact.ANSWERS, panicking).isOk()).isFalse();
@@ -276,9 +279,10 @@ class VerdictTest {
 
     @Test
     void aProxyThatIsStoppedOnADrainedNodeDegradesTheStatusAndIsNotDown() {
-        Verdict verdict = Verdict.of(new Facts(
+        Verdict verdict = Verdict.of(new VerdictInput(
                 NOW,
-                List.of(new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(Facts.TRAEFIK, "refused"), true)),
+                List.of(new VerdictInput.OfNode(
+                        "a", Contact.ANSWERS, NOW, "", Map.of(VerdictInput.TRAEFIK, "refused"), true)),
                 List.of(site("www", on("b", Status.UP))),
                 List.of(),
                 Optional.empty(),
@@ -304,8 +308,8 @@ class VerdictTest {
         Random random = new Random(1);
         List<Status> statuses = List.of(Status.UP, Status.UP, Status.DOWN, Status.DOWN, Status.HELD, Status.UNVERIFIED);
         for (int round = 0; round < 5_000; round++) {
-            Facts.OfService[] services = IntStream.range(0, 1 + random.nextInt(3))
-                    .mapToObj(i -> new Facts.OfService(
+            VerdictInput.OfService[] services = IntStream.range(0, 1 + random.nextInt(3))
+                    .mapToObj(i -> new VerdictInput.OfService(
                             "s" + i,
                             true,
                             Stream.of("a", "b")
@@ -317,20 +321,21 @@ class VerdictTest {
                             i > 0 && random.nextBoolean() ? List.of("s" + (i - 1)) : List.of(),
                             Optional.empty(),
                             Optional.empty()))
-                    .toArray(Facts.OfService[]::new);
+                    .toArray(VerdictInput.OfService[]::new);
 
             Verdict verdict = of(Contact.values()[random.nextInt(4)], services);
 
             assertThat(verdict.isOk())
                     .as("round %d", round)
                     .isEqualTo(Stream.of(services)
-                            .allMatch(service -> service.backends().stream().anyMatch(Facts.OfBackend::serving)));
+                            .allMatch(
+                                    service -> service.backends().stream().anyMatch(VerdictInput.OfBackend::serving)));
             assertThat(verdict.isOk() || !verdict.causes().isEmpty())
                     .as("round %d", round)
                     .isTrue();
 
-            for (Facts.OfService service : services) {
-                boolean served = service.backends().stream().anyMatch(Facts.OfBackend::serving);
+            for (VerdictInput.OfService service : services) {
+                boolean served = service.backends().stream().anyMatch(VerdictInput.OfBackend::serving);
                 assertThat(served || verdict.condition() != Condition.WELL)
                         .as("round %d", round)
                         .isTrue();
@@ -342,12 +347,13 @@ class VerdictTest {
         }
     }
 
-    private static Verdict withSlowTraefik(Facts.OfService... services) {
-        return Verdict.of(new Facts(
+    private static Verdict withSlowTraefik(VerdictInput.OfService... services) {
+        return Verdict.of(new VerdictInput(
                 NOW,
                 List.of(
-                        new Facts.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
-                        new Facts.OfNode("b", Contact.ANSWERS, NOW, "", Map.of(), false, Optional.empty(), true, "")),
+                        new VerdictInput.OfNode("a", Contact.ANSWERS, NOW, "", Map.of(), false),
+                        new VerdictInput.OfNode(
+                                "b", Contact.ANSWERS, NOW, "", Map.of(), false, Optional.empty(), true, "")),
                 List.of(services),
                 List.of(),
                 Optional.empty(),
@@ -356,7 +362,7 @@ class VerdictTest {
 
     @Test
     void aSlowTraefikIsOneCauseWhetherOrNotItsBackendsAreOut() {
-        Facts.OfBackend out = new Facts.OfBackend(
+        VerdictInput.OfBackend out = new VerdictInput.OfBackend(
                 "b:443",
                 "b",
                 Status.DOWN,

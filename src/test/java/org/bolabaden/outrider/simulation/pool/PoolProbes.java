@@ -17,13 +17,13 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 
 /** Stands in for the probe engine: it makes the health checks that the real tracker asks for. */
-final class PoolProbes implements ExtraChecks, ReachabilityCheck {
+final class PoolProbes implements OnDemandChecks, ReachabilityCheck {
     static final InetAddress ADDRESS = InetAddress.ofLiteral("192.0.2.1");
 
     final HealthTracker health;
@@ -140,8 +140,8 @@ final class PoolProbes implements ExtraChecks, ReachabilityCheck {
     }
 
     @Override
-    public void isolated(Isolation isolation) {}
+    public void isolated(SuspectedPartition isolation) {}
 
     @Override
-    public void ended(Isolation isolation, String why) {}
+    public void ended(SuspectedPartition isolation, String why) {}
 }

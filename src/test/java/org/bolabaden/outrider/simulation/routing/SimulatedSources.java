@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.TraefikReading;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
@@ -62,7 +62,7 @@ final class SimulatedSources {
     private final PeerFacts reused =
             new PeerFacts(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Map.of(), Set.of());
 
-    private Optional<TraefikReading> traefik = Optional.empty();
+    private Optional<TraefikPollResult> traefik = Optional.empty();
     private List<Instance> seen = List.of();
     private int readingsDue = READINGS_OF_A_CHANGE;
     private boolean readingWasUsed;
@@ -166,8 +166,8 @@ final class SimulatedSources {
         NodeSettings settings = machine.files.settings();
         machine.state.traefik.take(
                 new TraefikSnapshot(TraefikLabels.USERS_FILE, Optional.of(machine.labels()), VERSION), settings);
-        traefik = Optional.of(TraefikReading.of(
-                traefik.map(TraefikReading::number).orElse(0L) + 1,
+        traefik = Optional.of(TraefikPollResult.of(
+                traefik.map(TraefikPollResult::number).orElse(0L) + 1,
                 machine.labels(),
                 VERSION,
                 TraefikPoller.edge(machine.files),

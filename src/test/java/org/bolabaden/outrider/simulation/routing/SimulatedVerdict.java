@@ -25,11 +25,11 @@ import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
 import org.bolabaden.outrider.report.verdict.EdgeEvidence;
-import org.bolabaden.outrider.report.verdict.Facts;
 import org.bolabaden.outrider.report.verdict.Findings;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.Verdict;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** Makes a node's verdict without any finder of causes, and compares it with what the node's visitors get. */
@@ -86,8 +86,9 @@ final class SimulatedVerdict {
         List<RouteEvidence> evidence = fleet.has(PlantedFault.BELIEVES_THE_WRITTEN_FILES)
                 ? ways.watch(update, machine.labels(), machine.written.beside(machine.labels()), (_, _) -> true)
                 : ways.watch(update, machine.labels(), machine.traefik(), this::answers);
-        List<Facts.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())
-                .map(node -> new Facts.OfNode(node.name.value(), Facts.Contact.ANSWERS, now, "", Map.of(), false))
+        List<VerdictInput.OfNode> nodes = Stream.concat(Stream.of(machine), fleet.peersOf(machine).stream())
+                .map(node -> new VerdictInput.OfNode(
+                        node.name.value(), VerdictInput.Contact.ANSWERS, now, "", Map.of(), false))
                 .toList();
         return new NodeState(
                 now,

@@ -11,12 +11,12 @@ import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -124,7 +124,7 @@ final class Visits {
     }
 
     private static Optional<Request> through(Middleware middleware, Request request) {
-        KeyTree settings = middleware.settings();
+        TraefikConfigTree settings = middleware.settings();
         return switch (middleware.type()) {
             case "basicauth" -> Optional.of(request).filter(Request::login);
             case "ipallowlist" ->
@@ -136,7 +136,7 @@ final class Visits {
         };
     }
 
-    private static Request withHeaders(Request request, KeyTree headers) {
+    private static Request withHeaders(Request request, TraefikConfigTree headers) {
         Request changed = request;
         for (String name : headers.keys()) {
             changed = changed.with(name, headers.at(name).text());

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
@@ -19,7 +19,11 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * @param needsPort whether a validation is under way for which the nodes must go round the middlewares at port 80
  */
 record OrderClaim(
-        Instant since, boolean begun, List<WantedSet> sets, Map<NameSet, String> findings, boolean needsPort) {
+        Instant since,
+        boolean begun,
+        List<RequiredCertificate> sets,
+        Map<NameSet, String> findings,
+        boolean needsPort) {
     /** How long the other nodes wait for a node that orders. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -42,7 +46,7 @@ record OrderClaim(
 
     /** Returns this announcement of orders with only the matching certificates, or empty if none is left. */
     Optional<OrderClaim> keeping(Predicate<NameSet> kept) {
-        List<WantedSet> left =
+        List<RequiredCertificate> left =
                 sets.stream().filter(set -> kept.test(set.names())).toList();
         return left.isEmpty() ? Optional.empty() : Optional.of(new OrderClaim(since, begun, left, findings, needsPort));
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityWatch;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
@@ -35,7 +35,7 @@ final class OrderCoordinator {
     private final OrderFiles files;
     private final FleetCertificates fleet;
     private final AccountProofs proofs;
-    private final Supplier<List<WantedSet>> wanted;
+    private final Supplier<List<RequiredCertificate>> wanted;
     private Map<String, Optional<OrderReport>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
@@ -49,7 +49,7 @@ final class OrderCoordinator {
             OrderFiles files,
             FleetCertificates fleet,
             AccountProofs proofs,
-            Supplier<List<WantedSet>> wanted,
+            Supplier<List<RequiredCertificate>> wanted,
             AuthorityClock clock) {
         this.settings = settings;
         this.files = files;

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * @param windows the renewal windows, by the certificate's fingerprint
  */
 public record OrderInput(
-        List<WantedSet> wanted,
+        List<RequiredCertificate> wanted,
         Map<NameSet, CertificateFacts> held,
         List<CertificateFacts> heldByPeers,
         List<OrderReport> peers,
@@ -38,13 +38,13 @@ public record OrderInput(
      *
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
      */
-    public List<WantedSet> needed(Predicate<NameSet> failing, Instant now) {
+    public List<RequiredCertificate> needed(Predicate<NameSet> failing, Instant now) {
         List<NameSet> wildcards = wanted.stream()
                 .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
-                .map(WantedSet::names)
+                .map(RequiredCertificate::names)
                 .toList();
         List<NameSet> others = Stream.concat(held.values().stream(), heldByPeers.stream())
-                .filter(one -> NewestValid.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
+                .filter(one -> CertificateRanking.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
                 .map(CertificateFacts::names)
                 .distinct()
                 .toList();
@@ -77,7 +77,8 @@ public record OrderInput(
     /** Returns true if this node holds a valid certificate for the host. */
     boolean isCovered(String host, Instant now) {
         return held.values().stream()
-                .anyMatch(one -> NewestValid.isValid(one, now) && one.names().covers(host));
+                .anyMatch(one ->
+                        CertificateRanking.isValid(one, now) && one.names().covers(host));
     }
 
     /** Returns true if a peer has a certificate that this node is about to fetch. */
@@ -85,7 +86,7 @@ public record OrderInput(
         return heldByPeers.stream()
                 .filter(one -> one.names().equals(names) && !one.isExpired(now))
                 .anyMatch(one -> heldFor(names)
-                        .filter(own -> NewestValid.at(now).compare(own, one) >= 0)
+                        .filter(own -> CertificateRanking.at(now).compare(own, one) >= 0)
                         .isEmpty());
     }
 }

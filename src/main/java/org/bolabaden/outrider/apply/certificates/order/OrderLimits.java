@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
@@ -58,7 +58,7 @@ final class OrderLimits {
         boolean forced = occasion == Occasion.FORCED;
         // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
         // names.
-        int beyond = WantedSet.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
+        int beyond = RequiredCertificate.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
         IssueHistory history = own.historyOf(names);
         boolean strict = isLetsEncrypt(own.authority());
         List<EarliestOrderTime> limits = new ArrayList<>();

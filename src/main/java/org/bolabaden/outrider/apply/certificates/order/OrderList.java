@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
@@ -22,7 +22,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
 
     static List<Order> of(OrderPlanner book, Instant now) {
         OrderList list = new OrderList(book.report(), book.input(), now);
-        Map<WantedSet, EarliestOrderTime> turns = book.turns(now);
+        Map<RequiredCertificate, EarliestOrderTime> turns = book.turns(now);
         return Stream.concat(
                         book.needed().stream().map(set -> list.ofThisNode(set, Optional.ofNullable(turns.get(set)))),
                         list.ofPeers())
@@ -37,7 +37,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
                 .collect(Collectors.toSet());
     }
 
-    private Order ofThisNode(WantedSet set, Optional<EarliestOrderTime> turn) {
+    private Order ofThisNode(RequiredCertificate set, Optional<EarliestOrderTime> turn) {
         NameSet names = set.names();
         if (turn.isEmpty()) {
             return new Order(
@@ -57,7 +57,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
         return new Order(names, state, Optional.of(turn.get().at()), failure);
     }
 
-    private boolean isSuperfluous(WantedSet wildcard) {
+    private boolean isSuperfluous(RequiredCertificate wildcard) {
         return wildcard.optional()
                 && input.heldFor(wildcard.names())
                         .filter(held -> !held.isExpired(now))
@@ -71,12 +71,12 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
     /** A peer's wildcard is left out, because only that peer knows whether a name needs it. */
     private Stream<Order> ofPeers() {
         Set<NameSet> listed =
-                input.wanted().stream().map(WantedSet::names).collect(Collectors.toCollection(HashSet::new));
+                input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
         for (OrderReport peer : input.peers()) {
             for (NameSet names : new TreeSet<>(peer.able())) {
                 Optional<Failure> failure = lastFailure(names);
-                if (!WantedSet.hasWildcard(names)
+                if (!RequiredCertificate.hasWildcard(names)
                         && (failure.isPresent() || input.heldFor(names).isEmpty())
                         && listed.add(names)) {
                     orders.add(new Order(names, stateAt(peer, names), Optional.empty(), failure));

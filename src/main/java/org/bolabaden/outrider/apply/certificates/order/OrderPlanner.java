@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
@@ -54,7 +54,7 @@ final class OrderPlanner {
     private final RetestSchedule retests = new RetestSchedule();
     private OrderReport identity;
     private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
-    private List<WantedSet> needed = List.of();
+    private List<RequiredCertificate> needed = List.of();
     private Optional<OrderClaim> claim = Optional.empty();
     private Optional<NameSet> asking = Optional.empty();
     private int askedSinceClaim;
@@ -119,23 +119,27 @@ final class OrderPlanner {
                 asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
     }
 
-    private static Set<NameSet> able(Stream<WantedSet> sets) {
-        return sets.filter(WantedSet::canBeProven).map(WantedSet::names).collect(Collectors.toSet());
+    private static Set<NameSet> able(Stream<RequiredCertificate> sets) {
+        return sets.filter(RequiredCertificate::canBeProven)
+                .map(RequiredCertificate::names)
+                .collect(Collectors.toSet());
     }
 
     synchronized OrderInput input() {
         return input;
     }
 
-    synchronized List<WantedSet> needed() {
+    synchronized List<RequiredCertificate> needed() {
         return needed;
     }
 
     /** Returns when this node may order each needed certificate whose ACME challenge it can answer. */
-    synchronized Map<WantedSet, EarliestOrderTime> turns(Instant now) {
+    synchronized Map<RequiredCertificate, EarliestOrderTime> turns(Instant now) {
         OrderReport own = report();
-        Map<WantedSet, EarliestOrderTime> turns = new LinkedHashMap<>();
-        needed.stream().filter(WantedSet::canBeProven).forEach(set -> turns.put(set, turn(set.names(), own, now)));
+        Map<RequiredCertificate, EarliestOrderTime> turns = new LinkedHashMap<>();
+        needed.stream()
+                .filter(RequiredCertificate::canBeProven)
+                .forEach(set -> turns.put(set, turn(set.names(), own, now)));
         return turns;
     }
 
@@ -166,9 +170,9 @@ final class OrderPlanner {
     }
 
     /** Returns when this node has work for each certificate: its turn, or an earlier repetition of the self-test. */
-    synchronized Map<WantedSet, Instant> work(Instant now) {
+    synchronized Map<RequiredCertificate, Instant> work(Instant now) {
         OrderReport own = report();
-        Map<WantedSet, Instant> times = new LinkedHashMap<>();
+        Map<RequiredCertificate, Instant> times = new LinkedHashMap<>();
         turns(now)
                 .forEach((set, turn) -> times.put(
                         set,
@@ -203,10 +207,10 @@ final class OrderPlanner {
     }
 
     /** Returns the certificates for which this node has work now: retries last, and otherwise the longest-waiting first. */
-    synchronized List<WantedSet> ready(Instant now) {
+    synchronized List<RequiredCertificate> ready(Instant now) {
         return work(now).entrySet().stream()
                 .filter(work -> !work.getValue().isAfter(now))
-                .sorted(Comparator.comparing((Map.Entry<WantedSet, Instant> work) ->
+                .sorted(Comparator.comparing((Map.Entry<RequiredCertificate, Instant> work) ->
                                 isRetry(work.getKey().names()))
                         .thenComparing(Map.Entry::getValue))
                 .map(Map.Entry::getKey)
@@ -228,7 +232,7 @@ final class OrderPlanner {
                 .anyMatch(set -> valid.filter(held -> held.has(set.names())).isEmpty());
     }
 
-    private Stream<WantedSet> setsUnderWay() {
+    private Stream<RequiredCertificate> setsUnderWay() {
         return claim.stream().flatMap(held -> held.sets().stream()).filter(set -> underWay.contains(set.names()));
     }
 
@@ -245,7 +249,7 @@ final class OrderPlanner {
 
     /** Reserves the certificates for which this node has work now, so that its peers wait. Returns whether there are any. */
     synchronized boolean claim(Instant now) {
-        List<WantedSet> sets = Stream.concat(
+        List<RequiredCertificate> sets = Stream.concat(
                         setsUnderWay(),
                         ready(now).stream().limit(MAX_CLAIMED).filter(set -> !underWay.contains(set.names())))
                 .toList();
@@ -262,7 +266,7 @@ final class OrderPlanner {
     }
 
     /** Returns the announced certificates that are still this node's to order. Call it once the peers can have heard of them. */
-    synchronized List<WantedSet> claimed(Instant now) {
+    synchronized List<RequiredCertificate> claimed(Instant now) {
         OrderReport own = report();
         claim = validClaim(now).flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
         underWay.removeIf(names -> claim.filter(held -> held.has(names)).isEmpty());

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -73,7 +73,7 @@ record OrderReportJson(
                     begun,
                     sets.stream()
                             .limit(MAX_CLAIMED)
-                            .map(one -> new WantedSet(set(one.names()), one.dns()))
+                            .map(one -> new RequiredCertificate(set(one.names()), one.dns()))
                             .toList(),
                     findings,
                     port.orElse(false));

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.HttpAnswers;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -83,7 +83,7 @@ final class OrderRounds {
         removeLeftovers(desk, settings);
         boolean watching = addresses.follow(desk.book());
         try {
-            List<WantedSet> claimed = claim(desk, settings);
+            List<RequiredCertificate> claimed = claim(desk, settings);
             tests.follow(claimed, desk.book().report());
             validations.keepOnly(desk.book().underWay());
             if (desk.book().found(tests.findings(), validations.needPort())) {
@@ -158,7 +158,7 @@ final class OrderRounds {
     }
 
     /** Announces the work that is due, if that is needed, and returns the announced certificates that are this node's to order. */
-    private List<WantedSet> claim(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
+    private List<RequiredCertificate> claim(OrderCoordinator desk, NodeSettings settings) throws InterruptedException {
         OrderPlanner book = desk.book();
         Optional<OrderClaim> before = book.report().claim();
         if ((book.needsClaim(desk.watch().now()) || desk.watch().isTimeOld())
@@ -170,7 +170,7 @@ final class OrderRounds {
             Thread.sleep(hearing(settings));
             desk.refresh();
         }
-        List<WantedSet> claimed = book.claimed(desk.watch().now());
+        List<RequiredCertificate> claimed = book.claimed(desk.watch().now());
         if (!book.report().claim().equals(before)) {
             publishClaims(desk);
         }
@@ -203,14 +203,15 @@ final class OrderRounds {
      * Places the order of one certificate that is ready for it. Returns false if none is ready. A name that has passed its self-test goes
      * first, because it needs no DNS provider, which may be slow to fail. One that has failed its test goes last.
      */
-    private boolean placeOne(List<WantedSet> claimed, OrderCoordinator desk, NodeSettings settings, ChallengePath path)
+    private boolean placeOne(
+            List<RequiredCertificate> claimed, OrderCoordinator desk, NodeSettings settings, ChallengePath path)
             throws InterruptedException {
         Set<NameSet> underWay = desk.book().underWay();
-        Optional<WantedSet> next = claimed.stream()
+        Optional<RequiredCertificate> next = claimed.stream()
                 .filter(set -> !underWay.contains(set.names()))
                 .filter(set -> set.byDns() || tests.result(set.names()).isPresent())
                 .filter(set -> underWay.size() < (set.byDns() || hasFailedItsTest(set) ? MAX_DOUBTFUL : MAX_UNDER_WAY))
-                .min(Comparator.comparing(this::hasFailedItsTest).thenComparing(WantedSet::byDns));
+                .min(Comparator.comparing(this::hasFailedItsTest).thenComparing(RequiredCertificate::byDns));
         if (next.isEmpty() || (hasFailedItsTest(next.get()) && tests.expectsPass())) {
             return false;
         }
@@ -247,7 +248,7 @@ final class OrderRounds {
         publishClaims(desk);
     }
 
-    private boolean hasFailedItsTest(WantedSet set) {
+    private boolean hasFailedItsTest(RequiredCertificate set) {
         return tests.result(set.names()).flatMap(SelfTestResult::failure).isPresent();
     }
 

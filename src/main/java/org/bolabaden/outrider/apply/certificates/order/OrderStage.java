@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificates;
 import org.bolabaden.outrider.apply.certificates.order.wanted.ServedNames;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSets;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
@@ -49,7 +49,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final AccountProofs proofs;
     private final Supplier<PlannedRouting> routing;
     private final Supplier<Optional<TraefikConfig>> traefik;
-    private final LastResult<List<WantedSet>> wanted = new LastResult<>();
+    private final LastResult<List<RequiredCertificate>> wanted = new LastResult<>();
     private final AuthorityClock clock;
     private final OrderFiles files;
     private final OrderEvents outcomes;
@@ -169,13 +169,13 @@ public final class OrderStage implements Stage, CertificateOrderer {
         return pause;
     }
 
-    private List<WantedSet> wanted(CertificateSettings settings) {
+    private List<RequiredCertificate> wanted(CertificateSettings settings) {
         Configuration now = running.orElseThrow();
         NameTable names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
         return wanted.of(
                 List.of(now, names, config, settings),
-                () -> WantedSets.of(
+                () -> RequiredCertificates.of(
                         ServedNames.of(now, names, config),
                         now.registry().nameOf(now.settings().node()),
                         now.settings().dns(),

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTest;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */
@@ -30,10 +30,10 @@ final class SelfTests {
     }
 
     /** Starts the missing tests of these certificates, and drops all others. */
-    void follow(List<WantedSet> claimed, OrderReport own) {
+    void follow(List<RequiredCertificate> claimed, OrderReport own) {
         Set<NameSet> wanted = claimed.stream()
                 .filter(set -> !set.byDns())
-                .map(WantedSet::names)
+                .map(RequiredCertificate::names)
                 .collect(Collectors.toSet());
         Set.copyOf(tests.keySet()).stream()
                 .filter(names -> !wanted.contains(names))

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.RecordKey;
-import org.bolabaden.outrider.apply.dns.SetPlan;
-import org.bolabaden.outrider.apply.dns.SetPlan.Standing;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan.Standing;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
@@ -55,7 +55,7 @@ final class DnsEvents {
     void stand(List<DnsStatus.OfSet> sets) {
         List<Event> now = new ArrayList<>();
         for (DnsStatus.OfSet set : sets) {
-            SetPlan plan = set.plan();
+            RecordSetPlan plan = set.plan();
             eventName(plan.standing())
                     .ifPresent(name -> now.add(Event.warn(name).reason(plan.key() + ": " + plan.reason())));
         }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZonePlanner;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
@@ -41,9 +41,9 @@ public record RemovedNode(String name, Consumer<Change> made) implements ZoneUpd
     }
 
     /** Plans only the changes to the removed node's DNS records. This node's own records are left to its sidecar. */
-    private static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
+    private static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
         return ZonePlanner.plan(wanted, observed).stream()
-                .map(plan -> new SetPlan(
+                .map(plan -> new RecordSetPlan(
                         plan.key(),
                         plan.standing(),
                         plan.reason(),

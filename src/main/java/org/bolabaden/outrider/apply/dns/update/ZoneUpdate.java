@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.DesiredRecords;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
@@ -21,7 +21,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
 
     /** Computes the changes from the desired and the observed records. */
     interface Planning {
-        List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed);
+        List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed);
     }
 
     /** A listener that is told of each step of a zone update as it happens. */
@@ -68,13 +68,13 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
                 .toList();
     }
 
-    private static Optional<InetAddress> address(DesiredRecords wanted, SetPlan plan) {
+    private static Optional<InetAddress> address(DesiredRecords wanted, RecordSetPlan plan) {
         return wanted.wishes().get(plan.key()) instanceof DesiredRecord.Present present
                 ? Optional.of(present.address())
                 : Optional.empty();
     }
 
-    private static List<ZoneRecord> of(SetPlan plan, List<ZoneRecord> observed) {
+    private static List<ZoneRecord> of(RecordSetPlan plan, List<ZoneRecord> observed) {
         return observed.stream()
                 .filter(record -> record.key().equals(plan.key()))
                 .toList();

@@ -45,6 +45,6 @@ public record HaproxyCheck(List<OutputCheck> judges, RenderingContext surroundin
 
     @Override
     public boolean sameButForUsersPart(String written, String file) {
-        return KeptSettings.sameOutside(written, file);
+        return PreservedUserSettings.sameOutside(written, file);
     }
 }

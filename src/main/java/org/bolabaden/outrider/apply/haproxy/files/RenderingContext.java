@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
  * Supplies what HAProxy's built-in templates take from the machine: the user's settings in the previous file
- * ({@link KeptSettings}), and whether ports can also be bound for IPv6.
+ * ({@link PreservedUserSettings}), and whether ports can also be bound for IPv6.
  *
  * <p>A port on which another program listens for IPv6 is left to that program until a forced rendering, because the
  * program may only be gone for a restart.
@@ -50,7 +50,9 @@ public final class RenderingContext {
     /** Adds the user's settings and the IPv6 facts to the model, and leaves out the ports that other programs hold. */
     public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
         TemplateModel found = TemplateModel.complete(
-                model, ipv6(model, earlier), KeptSettings.of(earlier, model.haproxy(), StandardUser.of(earlier)));
+                model,
+                ipv6(model, earlier),
+                PreservedUserSettings.of(earlier, model.haproxy(), StandardUser.of(earlier)));
         return held.leftOut(found, earlier);
     }
 

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.followed.ProxyReport;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
@@ -67,7 +67,7 @@ public final class FollowStage implements Stage, CauseSource {
             mapped = servers;
             now.ifPresent(this::take);
         }
-        return Cadence.pause(PACE);
+        return AlignedTicks.pause(PACE);
     }
 
     private void take(ActualState now) {

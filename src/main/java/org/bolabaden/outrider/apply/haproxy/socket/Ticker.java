@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.haproxy.socket;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 
 /**
  * The clock and the sleep of the code that talks to HAProxy. A simulation supplies its own, in which the simulated
@@ -23,7 +23,7 @@ public interface Ticker {
 
         @Override
         public long inStep(long period) {
-            return Cadence.pause(Duration.ofNanos(period)).toNanos();
+            return AlignedTicks.pause(Duration.ofNanos(period)).toNanos();
         }
     };
 
@@ -35,7 +35,7 @@ public interface Ticker {
 
     /**
      * Returns the nanoseconds to wait before periodic work. The real clock shortens the period slightly, so that
-     * threads wake together: see {@link Cadence}.
+     * threads wake together: see {@link AlignedTicks}.
      */
     default long inStep(long period) {
         return period;

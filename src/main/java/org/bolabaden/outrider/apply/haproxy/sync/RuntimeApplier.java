@@ -43,9 +43,9 @@ public final class RuntimeApplier implements Stage {
     private final SocketAccess access;
     private final TrackedFault unreachable;
     private final Worker worker;
-    private final LastReading reading = new LastReading();
+    private final LatestHaproxyState reading = new LatestHaproxyState();
     private final WorkerWatch workerWatch = new WorkerWatch(this::wake);
-    private final SharedReading sharedReading = new SharedReading(this::wake);
+    private final SharedHaproxyPoll sharedReading = new SharedHaproxyPoll(this::wake);
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
     // The worker that a reload waits for; a reading is not repeated for one that follows the plan already.
@@ -58,7 +58,7 @@ public final class RuntimeApplier implements Stage {
     private volatile Optional<WithheldCommands> withheld = Optional.empty();
 
     // Only the applier's thread uses the fields from here on.
-    private final ReadingSchedule schedule;
+    private final HaproxyPollSchedule schedule;
     private final StartupGate startWait;
     private @Nullable PendingPlan current;
     private boolean met;
@@ -96,7 +96,7 @@ public final class RuntimeApplier implements Stage {
             SinglePrimaryListener primaryListener,
             Ticker ticks) {
         this.ticks = ticks;
-        this.schedule = new ReadingSchedule(ticks);
+        this.schedule = new HaproxyPollSchedule(ticks);
         this.startWait = new StartupGate(socket);
         this.events = events;
         this.listener = listener;
@@ -108,7 +108,7 @@ public final class RuntimeApplier implements Stage {
         this.worker = new Worker(
                 "haproxy-applier",
                 LONGEST_TURN,
-                Duration.ofNanos(ReadingSchedule.FULL_PASS),
+                Duration.ofNanos(HaproxyPollSchedule.FULL_PASS),
                 LAST_EXCHANGE,
                 () -> {
                     turn();
@@ -148,7 +148,7 @@ public final class RuntimeApplier implements Stage {
         return Optional.ofNullable(proof);
     }
 
-    public LastReading reading() {
+    public LatestHaproxyState reading() {
         return reading;
     }
 
@@ -156,7 +156,7 @@ public final class RuntimeApplier implements Stage {
         return workerWatch;
     }
 
-    public SharedReading sharedReading() {
+    public SharedHaproxyPoll sharedReading() {
         return sharedReading;
     }
 
@@ -208,7 +208,7 @@ public final class RuntimeApplier implements Stage {
 
     /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
     void turn() {
-        Optional<SharedReading.Answers> shared = sharedReading.collect();
+        Optional<SharedHaproxyPoll.Answers> shared = sharedReading.collect();
         try {
             workerWatch.throwTimeout();
             step(ticks.nanos(), shared);
@@ -226,7 +226,7 @@ public final class RuntimeApplier implements Stage {
     /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
     long timeToNextRun() {
         if (!up) {
-            return ReadingSchedule.RETRY;
+            return HaproxyPollSchedule.RETRY;
         }
         if (sharesReadings()) {
             return schedule.nanosToOwnReading();
@@ -240,7 +240,7 @@ public final class RuntimeApplier implements Stage {
 
     /** A full reading of many servers would hold up the passive checks. */
     private boolean sharesReadings() {
-        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= SharedReading.FEW_SERVERS;
+        return isWatched() && !schedule.isReplaying() && reading.bound().size() <= SharedHaproxyPoll.FEW_SERVERS;
     }
 
     /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
@@ -248,7 +248,7 @@ public final class RuntimeApplier implements Stage {
         return up && (waiting.get() != null || looking.get());
     }
 
-    private void step(long now, Optional<SharedReading.Answers> shared) throws IOException {
+    private void step(long now, Optional<SharedHaproxyPoll.Answers> shared) throws IOException {
         PendingPlan next = upToDate(waiting.getAndSet(null));
         if (next != null) {
             current = current == null || tried ? next : PendingPlan.newest(current, next);

@@ -39,18 +39,18 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  */
 final class ServerDiff {
     private final ActualState actual;
-    private final ObservedLimits limits;
+    private final CommandConstraints limits;
 
     private final List<Command> add = new ArrayList<>();
     private final List<Command> change = new ArrayList<>();
     private final List<Command> delete = new ArrayList<>();
 
-    private ServerDiff(ActualState actual, ObservedLimits limits) {
+    private ServerDiff(ActualState actual, CommandConstraints limits) {
         this.actual = actual;
         this.limits = limits;
     }
 
-    static List<Command> difference(DesiredState desired, ActualState actual, ObservedLimits limits) {
+    static List<Command> difference(DesiredState desired, ActualState actual, CommandConstraints limits) {
         ServerDiff diff = new ServerDiff(actual, limits);
         desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
         desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);

@@ -23,6 +23,6 @@ public interface SinglePrimaryListener {
     /** Called when a new worker answers without an outage in between, so that the previous one is now an old worker. */
     default void reloaded() {}
 
-    /** Called with each {@link SharedReading}, after it was compared with the plan. */
+    /** Called with each {@link SharedHaproxyPoll}, after it was compared with the plan. */
     default void read(ActualState found) {}
 }

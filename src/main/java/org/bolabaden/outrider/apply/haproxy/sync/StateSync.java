@@ -318,7 +318,7 @@ final class StateSync {
         long now = ticks.nanos();
         changed.inherit(desired, state);
         removed.wanted(desired, now);
-        ObservedLimits limits = new ObservedLimits(
+        CommandConstraints limits = new CommandConstraints(
                 sender.fixedWeights(),
                 ref -> conflicts.mayOverrule(ref, now),
                 checks::onlyConnect,

@@ -48,7 +48,7 @@ final class UnconfirmedRemovals {
             if (needed) {
                 return !failed || whole.compareTo(check.longestFall().plus(LAG)) < 0;
             }
-            boolean passedAllAlong = !failed && length.toNanos() > 2 * ReadingSchedule.FULL_PASS;
+            boolean passedAllAlong = !failed && length.toNanos() > 2 * HaproxyPollSchedule.FULL_PASS;
             return passedAllAlong || whole.compareTo(check.shortestFall()) < 0;
         }
     }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  *
  * @param exclusive whether the backend has a single primary
  */
-record UserServerCommands(ObservedLimits limits, boolean exclusive) {
+record UserServerCommands(CommandConstraints limits, boolean exclusive) {
     /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
     void ready(Server server, ServerState now, List<Command> in) {
         if (now.admin() != Admin.READY) {

@@ -9,12 +9,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
+import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.WithheldCommands;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.Worker;
  * at least half a second.
  *
  * <p>Each reading also tells which worker answers, which spares the {@link RuntimeApplier} its own question. The reading that is nearest
- * to the applier's periodic pass is a {@link SharedReading}.
+ * to the applier's periodic pass is a {@link SharedHaproxyPoll}.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -99,7 +99,7 @@ public final class PassiveChecks implements Stage {
         int share = observer.awaitsConfirmation() ? SHARE_WHILE_TIMING : SHARE;
         pause = Math.clamp(quicker * share, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
         applier.workerWatch().saw(pause <= IDLE_PAUSE ? answering : Optional.empty());
-        return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
+        return pause == IDLE_PAUSE ? AlignedTicks.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
 
     private Optional<WorkerInfo> look(long now) throws IOException {
@@ -109,7 +109,7 @@ public final class PassiveChecks implements Stage {
             return Optional.empty();
         }
         Map<String, ServerCounters> earlier = before;
-        Optional<SharedReading.Order> order = applier.sharedReading().dueBy(now + pause / 2);
+        Optional<SharedHaproxyPoll.Order> order = applier.sharedReading().dueBy(now + pause / 2);
         before = order.isPresent() ? reader.readFor(order.get()) : reader.read(bound.keySet());
         before.forEach((server, counters) -> {
             ServerCounters then = earlier.get(server);

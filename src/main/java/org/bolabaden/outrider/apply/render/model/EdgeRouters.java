@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -233,7 +233,7 @@ final class EdgeRouters {
     }
 
     /** Returns the mark of the node whose copy serves, if the copies serve one at a time and this node has one. */
-    private Optional<NodeMark> inTurn(ServicePlan plan, List<ServerPlan> others) {
+    private Optional<HopSecret> inTurn(ServicePlan plan, List<ServerPlan> others) {
         if (!plan.service().copies().takesTurns() || !plan.service().hasLocal()) {
             return Optional.empty();
         }

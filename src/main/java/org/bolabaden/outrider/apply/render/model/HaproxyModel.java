@@ -38,7 +38,7 @@ public record HaproxyModel(
         List<Integer> publicPorts,
         String log,
         Ipv6Model ipv6,
-        KeptModel kept,
+        PreservedConfigModel kept,
         List<String> proxies,
         boolean checksForwarded,
         List<String> trustedProxies,
@@ -49,7 +49,7 @@ public record HaproxyModel(
     private static final int OWN_PORT = 21_879;
 
     /** Returns this model with the IPv6 support of this machine and the user's sections of the previous file. */
-    HaproxyModel completed(Ipv6Model found, KeptModel users) {
+    HaproxyModel completed(Ipv6Model found, PreservedConfigModel users) {
         return new HaproxyModel(
                 global,
                 socket,

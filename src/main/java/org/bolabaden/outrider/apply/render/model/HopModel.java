@@ -40,7 +40,7 @@ public record HopModel(
         List<Backend> sticky,
         List<Backend> shares,
         List<Server> watched,
-        TurnsModel turns,
+        OneAtATimeModel turns,
         List<Refusal> closed) {
 
     /** The empty hop configuration, for a node without discovery. */
@@ -57,7 +57,7 @@ public record HopModel(
             List.of(),
             List.of(),
             List.of(),
-            TurnsModel.NONE,
+            OneAtATimeModel.NONE,
             List.of());
 
     public HopModel {

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -46,8 +46,8 @@ final class HopModels {
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
                 listener.map(Forwarding.Listener::key).orElse(""),
-                forwarding.marks().own().map(NodeMark::header).orElse(""),
-                forwarding.marks().own().map(NodeMark::tag).orElse(""),
+                forwarding.marks().own().map(HopSecret::header).orElse(""),
+                forwarding.marks().own().map(HopSecret::tag).orElse(""),
                 listener.flatMap(Forwarding.Listener::ca).map(Object::toString).orElse(""),
                 forwarding.authorities(),
                 listener.map(Forwarding.Listener::nodes).orElse(List.of()),
@@ -63,13 +63,13 @@ final class HopModels {
                 pools.isEmpty() && shares.isEmpty()
                         ? List.of()
                         : targets.stream().map(target -> server(target, false)).toList(),
-                listener.map(own -> turns(plan, own)).orElse(TurnsModel.NONE),
+                listener.map(own -> turns(plan, own)).orElse(OneAtATimeModel.NONE),
                 refusals(plan, settings, routers));
     }
 
-    private static TurnsModel turns(Plan plan, Forwarding.Listener listener) {
+    private static OneAtATimeModel turns(Plan plan, Forwarding.Listener listener) {
         List<Forwarding.Target> own = listener.ownTargets();
-        return new TurnsModel(
+        return new OneAtATimeModel(
                 own.isEmpty() ? "" : own.getFirst().node().value(),
                 own.stream().map(target -> direct(target, false)).toList(),
                 plan.services().values().stream()
@@ -78,7 +78,7 @@ final class HopModels {
                         .flatMap(service -> webSockets(service, listener))
                         .toList(),
                 PlannedRouting.of(plan).relays().stream()
-                        .map(TurnsModel.Passed::of)
+                        .map(OneAtATimeModel.Passed::of)
                         .toList());
     }
 

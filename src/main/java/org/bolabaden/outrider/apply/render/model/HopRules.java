@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
-import org.bolabaden.outrider.config.registry.routes.FleetMarks;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.routes.Hops;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.Quoting;
@@ -41,8 +41,8 @@ public record HopRules(
         ClientAddressNeeds terms,
         Optional<RouteVariant.Guard> guard,
         List<String> peers,
-        FleetMarks marks,
-        Optional<NodeMark> inTurn) {
+        HopSecrets marks,
+        Optional<HopSecret> inTurn) {
     static final String ONCE = header(Hops.HEADER, Hops.FIRST);
     static final String TWICE = header(Hops.HEADER, Hops.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
@@ -139,7 +139,7 @@ public record HopRules(
 
     /** Returns the Traefik condition that a request has some node's mark, or the tag or the address of a known node. */
     private String fromNode() {
-        String tags = marks.all().stream().map(NodeMark::tag).collect(Collectors.joining("|"));
+        String tags = marks.all().stream().map(HopSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
                         "HeaderRegexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)",

@@ -5,7 +5,7 @@ public sealed interface ModelPart
         permits TemplateModel,
                 HaproxyModel,
                 Ipv6Model,
-                KeptModel,
+                PreservedConfigModel,
                 TraefikModel,
                 ServiceModel,
                 RoutersModel,

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -20,7 +20,7 @@ final class ProxyModels {
 
     static HaproxyModel haproxy(NodeSettings settings, Plan plan, boolean global) {
         NodeSettings.Haproxy haproxy = settings.haproxy();
-        Optional<String> ofFleet = CertificatePlaces.haproxyDirectory(settings).map(Object::toString);
+        Optional<String> ofFleet = CertificatePaths.haproxyDirectory(settings).map(Object::toString);
         return new HaproxyModel(
                 global,
                 haproxy.socket().map(ProxyModels::statsSocket).orElse(""),
@@ -32,7 +32,7 @@ final class ProxyModels {
                 publicPorts(plan),
                 haproxy.log().map(ProxyModels::logTarget).orElse(""),
                 Ipv6Model.NONE,
-                KeptModel.NOTHING,
+                PreservedConfigModel.NOTHING,
                 haproxy.proxies(),
                 haproxy.trustedProxies().isPresent(),
                 haproxy.trustedProxies().orElse(List.of()),

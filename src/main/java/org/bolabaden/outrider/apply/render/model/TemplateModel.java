@@ -92,7 +92,7 @@ public record TemplateModel(
     }
 
     /** Returns the model with this machine's support for IPv6, and with what is kept from the previous file. */
-    public static TemplateModel complete(TemplateModel model, Ipv6Model ipv6, KeptModel kept) {
+    public static TemplateModel complete(TemplateModel model, Ipv6Model ipv6, PreservedConfigModel kept) {
         return new TemplateModel(
                 model.version,
                 model.registry,

@@ -80,7 +80,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
                 output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
         Optional<ProviderDirectory> siblings = Optional.of(now.siblings());
         boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
-                .flatMap(before -> ChangedPart.of(before.text(), candidate.text()))
+                .flatMap(before -> ChangedServicesExtractor.of(before.text(), candidate.text()))
                 .filter(part -> ofAll(List.of(new Candidate(candidate.template(), candidate.file(), part)), siblings)
                         .isEmpty())
                 .isPresent();

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -43,7 +43,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
             for (Path path : files(directory)) {
                 // Skip the files about to be replaced, and Outrider's file of certificates and keys, which defines
                 // nothing that another file can refer to.
-                if (!outputs.contains(path) && !path.endsWith(CertificatePlaces.TRAEFIK_FILE)) {
+                if (!outputs.contains(path) && !path.endsWith(CertificatePaths.TRAEFIK_FILE)) {
                     complete &= add(path, files);
                 }
             }

@@ -74,7 +74,7 @@ public final class HaproxyFile {
 
     private List<Finding> services(List<HaproxyListener> listeners) {
         boolean http = listeners.getFirst().frontend().section().isHttp();
-        return EntranceServices.of(file, new HaproxyEntrance(listeners, name -> backend(name, http)));
+        return FrontendConverter.of(file, new FrontendPorts(listeners, name -> backend(name, http)));
     }
 
     private Stream<ServiceDraft> drafts() {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.importing.haproxy.Acl.Truth;
  */
 record RuleKeys(HaproxyListener listener, ServiceDraft draft) {
     /**
-     * A temporary key that holds a stripped prefix while requests are compared. {@link PlacedService} turns it into
+     * A temporary key that holds a stripped prefix while requests are compared. {@link CandidateService} turns it into
      * {@code strip_path}.
      */
     static final String STRIPPED = "stripped";

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
 /** Converts a router's service into keys of services.yaml: its servers, their check, and their protocol. */
@@ -89,7 +89,7 @@ final class BalancerKeys {
      */
     private void parts(TraefikService service, UnreadKeys keys) {
         for (String kind : keys.dropped("weighted highestRandomWeight failover mirroring")) {
-            KeyTree own = keys.take(kind);
+            TraefikConfigTree own = keys.take(kind);
             draft.lacks(
                     kind.equals("mirroring")
                             ? "the mirrors of " + service.name()
@@ -100,7 +100,7 @@ final class BalancerKeys {
                                     .filter(part -> part.at("weight").node().asInt(1) > 0)
                                     .map(part -> part.at("name")),
                             Stream.of(own.at("service"), own.at("fallback")))
-                    .filter(KeyTree::exists)
+                    .filter(TraefikConfigTree::exists)
                     .forEach(part -> service(service.protocol(), service.qualify(part.text())));
         }
         service.unknownKeys().forEach(key -> draft.close("the key " + key + " of the service " + service.name()));
@@ -109,10 +109,10 @@ final class BalancerKeys {
     private void balancer(TraefikService service, UnreadKeys keys) {
         boolean ownHost = keys.take("loadBalancer.passHostHeader").text().equalsIgnoreCase("false");
         lost.addAll(setUp.unreachable(service));
-        for (KeyTree server : keys.take("loadBalancer.servers").items()) {
+        for (TraefikConfigTree server : keys.take("loadBalancer.servers").items()) {
             UnreadKeys own = new UnreadKeys(server);
             String url = own.take(draft.isTcp() ? "address" : "url").text();
-            KeyTree weight = own.take("weight");
+            TraefikConfigTree weight = own.take("weight");
             // With preservePath, the URL's path keeps visitors from the server's other paths. services.yaml cannot
             // express that, so the imported service refuses all clients.
             own.dropped("preservePath tls").forEach(key -> draft.close(key + " of a server"));
@@ -143,7 +143,7 @@ final class BalancerKeys {
     }
 
     /** Converts the health check. An unknown key only gets a note, since no key of a check keeps a visitor out. */
-    private void check(KeyTree check) {
+    private void check(TraefikConfigTree check) {
         UnreadKeys keys = new UnreadKeys(check);
         for (String key :
                 keys.dropped(draft.isTcp() ? "interval timeout port" : "path method interval timeout port hostname")) {

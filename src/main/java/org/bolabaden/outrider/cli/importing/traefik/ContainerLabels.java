@@ -14,10 +14,10 @@ import org.bolabaden.outrider.cli.importing.draft.Finding;
 import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Completes a container's labels as Traefik's Docker provider does, so that they read like a dynamic file: each router gets its service,
@@ -60,7 +60,7 @@ final class ContainerLabels {
             addDefaultRouter();
             List.of(Protocol.values()).forEach(this::complete);
         }
-        KeyTree tree = enabled ? new KeyTree(root) : KeyTree.MISSING;
+        TraefikConfigTree tree = enabled ? new TraefikConfigTree(root) : TraefikConfigTree.MISSING;
         TraefikConfig config = FileAdapter.of(tree, LabelAdapter.PROVIDER);
         UnreadKeys keys = new UnreadKeys(tree);
         keys.harmless(OF_PROVIDER);
@@ -100,14 +100,14 @@ final class ContainerLabels {
      */
     private void addDefaultRouter() {
         String name = RunningRouters.defaultName(container);
-        if (new KeyTree(root).at("http", "routers").keys().isEmpty()
+        if (new TraefikConfigTree(root).at("http", "routers").keys().isEmpty()
                 && running.rule(name).isPresent()) {
             child(child(child(root, "http"), "routers"), name);
         }
     }
 
     private void complete(Protocol protocol) {
-        KeyTree section = new KeyTree(root).at(protocol.key());
+        TraefikConfigTree section = new TraefikConfigTree(root).at(protocol.key());
         if (section.at("routers").keys().isEmpty()
                 && section.at("services").keys().isEmpty()) {
             return;
@@ -123,10 +123,10 @@ final class ContainerLabels {
         });
         section.at("routers").node().forEachEntry((name, router) -> {
             if (router instanceof ObjectNode keys) {
-                if (!new KeyTree(keys).at("service").exists() && services.size() == 1) {
+                if (!new TraefikConfigTree(keys).at("service").exists() && services.size() == 1) {
                     keys.put("service", services.fieldNames().next());
                 }
-                if (!new KeyTree(keys).at("rule").exists() && protocol == Protocol.HTTP) {
+                if (!new TraefikConfigTree(keys).at("rule").exists() && protocol == Protocol.HTTP) {
                     running.rule(name).ifPresent(rule -> keys.put("rule", rule));
                 }
             }
@@ -154,7 +154,7 @@ final class ContainerLabels {
             balancer.set("servers[]", balancer.remove("servers"));
         }
         balancer.putArray("servers").add(server);
-        if (new KeyTree(server).at("url").exists()) {
+        if (new TraefikConfigTree(server).at("url").exists()) {
             return;
         }
         try {
@@ -169,7 +169,7 @@ final class ContainerLabels {
     }
 
     private static JsonNode remove(ObjectNode parent, String key) {
-        return new KeyTree(parent)
+        return new TraefikConfigTree(parent)
                 .keys().stream()
                         .filter(key::equalsIgnoreCase)
                         .findFirst()
@@ -178,7 +178,7 @@ final class ContainerLabels {
     }
 
     private static ObjectNode child(ObjectNode parent, String key) {
-        return new KeyTree(parent).at(key).node() instanceof ObjectNode known ? known : parent.putObject(key);
+        return new TraefikConfigTree(parent).at(key).node() instanceof ObjectNode known ? known : parent.putObject(key);
     }
 
     /** Turns keys such as {@code domains[0]} into lists. */

@@ -3,12 +3,12 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Reports the settings of a router's Traefik entry point that the imported service loses. */
 final class EntryPointKeys {
     // Other classes handle these keys: ChainResolver the middlewares, RouterReader the TLS defaults, and
-    // TraefikEntrance the address and the redirection.
+    // RouterEntryPoint the address and the redirection.
     private static final String ELSEWHERE = "name address asDefault http.middlewares http.tls http.redirections";
     private static final String HARMLESS = "reusePort allowACMEByPass transport http2 http3 udp observability"
             + " http.encodeQuerySemicolons http.sanitizePath http.maxHeaderBytes";
@@ -34,11 +34,11 @@ final class EntryPointKeys {
         } else {
             proxies.forEach(key -> draft.lacks(key + of));
         }
-        KeyTree encoded = keys.take("http.encodedCharacters");
+        TraefikConfigTree encoded = keys.take("http.encodedCharacters");
         if (encoded.items().stream().anyMatch(allowed -> !allowed.exists())) {
             draft.close("http.encodedCharacters" + of);
         }
-        if (TraefikEntrance.hasRedirectPriority(entryPoint)) {
+        if (RouterEntryPoint.hasRedirectPriority(entryPoint)) {
             draft.close("the priority of the redirection" + of);
         }
         keys.rest().forEach(key -> draft.close(key + of));

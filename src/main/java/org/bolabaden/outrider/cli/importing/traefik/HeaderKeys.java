@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts a {@code headers} middleware into {@code request_headers} and {@code response_headers}.
@@ -37,10 +37,11 @@ record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
         keys.harmless("forceSTSHeader sslRedirect sslTemporaryRedirect sslProxyHeaders hostsProxyHeaders");
         keys.dropped(DROPPED).forEach(key -> draft.lacks(key + " of " + name));
         // A response passes the middlewares in reverse order, so the headers of earlier middlewares win.
-        KeyTree earlier = new KeyTree(draft.keys.path("response_headers").deepCopy());
-        KeyTree request = keys.take("customRequestHeaders");
+        TraefikConfigTree earlier =
+                new TraefikConfigTree(draft.keys.path("response_headers").deepCopy());
+        TraefikConfigTree request = keys.take("customRequestHeaders");
         request.keys().forEach(header -> request(header, request.at(header).text()));
-        KeyTree response = keys.take("customResponseHeaders");
+        TraefikConfigTree response = keys.take("customResponseHeaders");
         response.keys().forEach(header -> response(header, response.at(header).text()));
         FIXED.stream()
                 .filter(fixed -> keys.take(fixed.getFirst()).exists())
@@ -82,7 +83,7 @@ record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
     }
 
     private void forget(String key, String header) {
-        new KeyTree(draft.keys.path(key))
+        new TraefikConfigTree(draft.keys.path(key))
                 .keys().stream()
                         .filter(header::equalsIgnoreCase)
                         .forEach(other -> draft.mapping(key).remove(other));

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts Traefik's address lists and logins into keys of services.yaml. Each method returns false if the key cannot
@@ -48,7 +48,7 @@ record LoginKeys(TraefikSetUp setUp, ServiceDraft draft) {
      */
     boolean ask(String name, UnreadKeys keys) {
         boolean changed = draft.keys.has("strip_path")
-                || !new KeyTree(draft.keys)
+                || !new TraefikConfigTree(draft.keys)
                         .at("request_headers")
                         .beyond("X-Forwarded-Proto")
                         .isEmpty();

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts Traefik's middlewares into keys of services.yaml. If a middleware cannot be converted and may keep visitors
@@ -51,7 +51,7 @@ final class MiddlewareKeys {
             }
             one.unknownKeys().forEach(key -> draft.close(key + " of the middleware " + name));
         }
-        List<String> gates = new ArrayList<>(new KeyTree(draft.keys).keys());
+        List<String> gates = new ArrayList<>(new TraefikConfigTree(draft.keys).keys());
         gates.retainAll(GATES);
         if (!gates.equals(
                 gates.stream().sorted(Comparator.comparing(GATES::indexOf)).toList())) {
@@ -118,7 +118,7 @@ final class MiddlewareKeys {
      */
     private boolean limit(UnreadKeys keys) {
         long average = whole(keys.take("average"), 0);
-        KeyTree period = keys.take("period");
+        TraefikConfigTree period = keys.take("period");
         long seconds = DurationText.parse(period.text())
                 .map(time -> time.toNanosPart() == 0 ? time.toSeconds() : 0)
                 .orElse(whole(period, 1));
@@ -138,7 +138,7 @@ final class MiddlewareKeys {
      * Returns the key's whole number, or {@code absent} without the key. Any other value gives -1, which makes the
      * imported service refuse all clients.
      */
-    private static long whole(KeyTree key, long absent) {
+    private static long whole(TraefikConfigTree key, long absent) {
         if (!key.exists()) {
             return absent;
         }

@@ -159,7 +159,7 @@ final class RouteOrder {
      * priority of the first router that certainly takes it.
      */
     private static List<Route> takers(
-            List<Route> byPriority, TraefikEntrance entrance, Route like, String host, String path) {
+            List<Route> byPriority, RouterEntryPoint entrance, Route like, String host, String path) {
         List<Route> takers = new ArrayList<>();
         long lowest = Long.MIN_VALUE;
         for (Route route : byPriority) {

@@ -8,26 +8,27 @@ import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Makes a service of one router, with all that a request passes from the entry point to the server. Pure. */
 final class RouterReader {
     static final String NO_RULE =
             "its labels have no rule, so its host name comes from Traefik's defaultRule" + ContainerLabels.DISCOVERY;
 
-    // Other classes handle these keys: Route the rule and priority, TraefikEntrance the entry points, and ChainResolver
+    // Other classes handle these keys: Route the rule and priority, RouterEntryPoint the entry points, and
+    // ChainResolver
     // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
     private final TraefikSetUp setUp;
     private final Router router;
     private final boolean tcp;
-    private final List<TraefikEntrance> entrances;
+    private final List<RouterEntryPoint> entrances;
     private final ServiceDraft draft;
     private final UnreadKeys keys;
 
@@ -35,7 +36,7 @@ final class RouterReader {
         this.setUp = setUp;
         this.router = router;
         this.tcp = router.protocol() == Protocol.TCP;
-        this.entrances = TraefikEntrance.of(router, setUp.settings);
+        this.entrances = RouterEntryPoint.of(router, setUp.settings);
         String name = router.shortName().replaceFirst("@[^@]*$", "");
         this.draft = new ServiceDraft(from, !tcp ? "" : name.isEmpty() ? "tcp" : name, reach);
         this.keys = UnreadKeys.ofElement(router.definition());
@@ -106,7 +107,7 @@ final class RouterReader {
             draft.close("the middleware or internal service that responds instead of a backend server");
         }
         if (middlewares.stream().anyMatch(MiddlewareKeys::sendsToHttps)
-                && entrances.stream().noneMatch(TraefikEntrance::tls)) {
+                && entrances.stream().noneMatch(RouterEntryPoint::tls)) {
             draft.close("its redirect to HTTPS");
         }
         return leftOut;
@@ -126,7 +127,7 @@ final class RouterReader {
         setUp.closedBy(router.protocol(), element).forEach(draft::close);
     }
 
-    private void entrance(TraefikEntrance first) {
+    private void entrance(RouterEntryPoint first) {
         first.limit().ifPresent(limit -> draft.close("the router listens at " + limits() + " only"));
         if (tcp) {
             draft.notes.add("set 'port' to the port of Traefik's entry point " + String.join(", ", router.entryPoints())
@@ -159,8 +160,8 @@ final class RouterReader {
 
     /** A router without TLS settings of its own gets those of the entry point. */
     private void tls(Optional<EntryPoint> defaults) {
-        KeyTree inherited =
-                defaults.map(known -> known.definition().at("http", "tls")).orElse(KeyTree.MISSING);
+        TraefikConfigTree inherited =
+                defaults.map(known -> known.definition().at("http", "tls")).orElse(TraefikConfigTree.MISSING);
         String resolver = keys.take("tls.certResolver").text()
                 + inherited.at("certResolver").text();
         String options =

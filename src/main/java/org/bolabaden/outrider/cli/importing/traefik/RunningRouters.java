@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * What a running Traefik knows and no label says: its entry points, the names that its {@code defaultRule} gives to containers, and the
@@ -82,7 +82,7 @@ public record RunningRouters(TraefikConfig config) {
                         Map.of(),
                         List.of(),
                         Optional.empty()),
-                KeyTree.MISSING,
+                TraefikConfigTree.MISSING,
                 List.of(),
                 unreachable,
                 Optional.empty(),

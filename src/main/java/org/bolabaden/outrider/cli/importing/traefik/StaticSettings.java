@@ -12,8 +12,8 @@ import org.bolabaden.outrider.cli.importing.draft.Finding;
 import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Traefik's static configuration, from its file or from the flags of its container.
@@ -23,7 +23,10 @@ import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
  * @param closedBy the unread or unknown settings that make every imported service refuse all clients
  */
 record StaticSettings(
-        KeyTree tree, Map<String, EntryPoint> entryPoints, Optional<Container> container, List<String> closedBy) {
+        TraefikConfigTree tree,
+        Map<String, EntryPoint> entryPoints,
+        Optional<Container> container,
+        List<String> closedBy) {
     // These static settings do not decide whether a request is served. A plugin counts where a middleware uses it.
     private static final String HARMLESS =
             "global api log accessLog metrics ping tracing certificatesResolvers experimental"
@@ -47,10 +50,10 @@ record StaticSettings(
             "swarmModeRefreshSeconds");
 
     /** Reads the static settings from files, containers and the API. The API's entry points win. */
-    static StaticSettings read(List<KeyTree> files, List<Container> containers, RunningRouters running) {
+    static StaticSettings read(List<TraefikConfigTree> files, List<Container> containers, RunningRouters running) {
         List<Container> traefiks =
                 containers.stream().filter(one -> one.traefik().isPresent()).toList();
-        List<KeyTree> trees = new ArrayList<>(files);
+        List<TraefikConfigTree> trees = new ArrayList<>(files);
         List<String> closedBy = new ArrayList<>();
         Map<String, EntryPoint> entryPoints = new TreeMap<>();
         running.config().entryPoints().forEach((name, known) -> entryPoints.put(lower(name), known));
@@ -72,7 +75,7 @@ record StaticSettings(
         if (trees.stream().distinct().count() > 1) {
             closedBy.add("the entry points of a second Traefik: import each Traefik by itself");
         }
-        KeyTree tree = trees.stream().findFirst().orElse(KeyTree.MISSING);
+        TraefikConfigTree tree = trees.stream().findFirst().orElse(TraefikConfigTree.MISSING);
         tree.at("entryPoints")
                 .keys()
                 .forEach(name ->
@@ -85,19 +88,19 @@ record StaticSettings(
      * Returns the static keys that are not understood. Another provider is among them, since its routers may guard a
      * path, unless the API was asked and shows these.
      */
-    private static List<String> unknownKeys(KeyTree tree, boolean asked) {
+    private static List<String> unknownKeys(TraefikConfigTree tree, boolean asked) {
         UnreadKeys keys = new UnreadKeys(tree);
         keys.harmless(HARMLESS + (asked ? " providers" : ""));
         OF_DOCKER.forEach(key -> keys.harmless("providers.docker." + key + " providers.swarm." + key));
         return keys.rest();
     }
 
-    private static KeyTree tree(Map<String, String> flags) {
+    private static TraefikConfigTree tree(Map<String, String> flags) {
         Map<String, String> labels = new HashMap<>();
         flags.forEach((name, value) -> labels.put("traefik." + name, value));
         return LabelAdapter.tree(labels).node() instanceof ObjectNode keys
-                ? new KeyTree(ContainerLabels.withLists(keys))
-                : KeyTree.MISSING;
+                ? new TraefikConfigTree(ContainerLabels.withLists(keys))
+                : TraefikConfigTree.MISSING;
     }
 
     boolean exposesByDefault() {

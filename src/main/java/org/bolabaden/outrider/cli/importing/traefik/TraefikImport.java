@@ -16,8 +16,8 @@ import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.load.RegistryText;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Finds the services of one Traefik in its files, its containers and its API together. */
 public final class TraefikImport {
@@ -29,7 +29,7 @@ public final class TraefikImport {
      * @param unread the parts of the files that were not read and may hold further routers
      */
     public static List<Finding> read(
-            List<KeyTree> statics,
+            List<TraefikConfigTree> statics,
             List<TraefikSource> dynamics,
             List<Container> containers,
             List<String> unread,
@@ -79,7 +79,7 @@ public final class TraefikImport {
         for (Route route : routes.stream()
                 .sorted(Comparator.comparing((Route one) -> one.entrances().stream()
                                 .noneMatch(at -> at.limit().isEmpty()))
-                        .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(TraefikEntrance::tls))
+                        .thenComparing(one -> one.entrances().stream().limit(1).noneMatch(RouterEntryPoint::tls))
                         .thenComparing(Comparator.comparingLong(Route::priority).reversed()))
                 .toList()) {
             Optional<String> reason = !route.isImported()

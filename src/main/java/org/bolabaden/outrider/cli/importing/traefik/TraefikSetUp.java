@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 
 /** All sources of one Traefik together: a router may use the middlewares and services of any of them. */
@@ -77,7 +77,7 @@ final class TraefikSetUp {
     private static JsonNode comparable(Element element) {
         JsonNode copy = element.definition().node().deepCopy();
         if (element.provider().equals("docker")
-                && new KeyTree(copy).at("loadBalancer").node() instanceof ObjectNode keys) {
+                && new TraefikConfigTree(copy).at("loadBalancer").node() instanceof ObjectNode keys) {
             keys.remove("servers");
         }
         return copy;
@@ -90,7 +90,8 @@ final class TraefikSetUp {
                 .flatMap(source -> source.config().of(protocol).services().values().stream())
                 .filter(service -> service.provider().equals("docker") && !seen.add(service.name()))
                 .forEach(next -> services.computeIfPresent(next.name(), (name, first) -> {
-                    KeyTree both = new KeyTree(first.definition().node().deepCopy());
+                    TraefikConfigTree both =
+                            new TraefikConfigTree(first.definition().node().deepCopy());
                     if (both.at("loadBalancer").node() instanceof ObjectNode keys) {
                         next.definition()
                                 .at("loadBalancer", "servers")
@@ -111,7 +112,7 @@ final class TraefikSetUp {
         return settings.entryPoints().isEmpty()
                 ? config.http().routers().values().stream()
                         .anyMatch(router -> router.tlsOptions().isPresent())
-                : settings.entryPoints().values().stream().anyMatch(one -> TraefikEntrance.isForHttps(one, settings));
+                : settings.entryPoints().values().stream().anyMatch(one -> RouterEntryPoint.isForHttps(one, settings));
     }
 
     /** Returns true if two sources define the element differently. Traefik then drops it, or takes the first file's. */
@@ -162,11 +163,11 @@ final class TraefikSetUp {
     }
 
     /** The servers transport of that name in a file. */
-    KeyTree transport(Protocol protocol, String name) {
+    TraefikConfigTree transport(Protocol protocol, String name) {
         return sources.stream()
                 .map(source -> source.tree().at(protocol.key(), "serversTransports", name.replaceFirst("@file$", "")))
-                .filter(KeyTree::exists)
+                .filter(TraefikConfigTree::exists)
                 .findFirst()
-                .orElse(KeyTree.MISSING);
+                .orElse(TraefikConfigTree.MISSING);
     }
 }

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.cli.importing.draft.Finding;
 import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * The configuration that one file, one container or the API gives to Traefik.
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 public record TraefikSource(
         UnaryOperator<String> origin,
         TraefikConfig config,
-        KeyTree tree,
+        TraefikConfigTree tree,
         List<String> closedBy,
         Map<String, String> unreachable,
         Optional<String> absent,
@@ -35,7 +35,7 @@ public record TraefikSource(
             + " tcp.routers tcp.services tcp.middlewares tcp.serversTransports";
 
     /** Reads the source of one dynamic file. */
-    public static TraefikSource ofFile(String file, KeyTree tree) {
+    public static TraefikSource ofFile(String file, TraefikConfigTree tree) {
         UnreadKeys keys = new UnreadKeys(tree);
         List<Finding> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
                 .<Finding>map(section -> new LeftOut(

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Converts a servers transport of Traefik into keys of services.yaml, which say how the edge connects to the backends.
@@ -18,7 +18,7 @@ record TransportKeys(TraefikSetUp setUp, ServiceDraft draft) {
      */
     void say(Protocol protocol, String name, boolean https) {
         boolean usual = name.matches("|default(@internal)?");
-        KeyTree transport = usual ? KeyTree.MISSING : setUp.transport(protocol, name);
+        TraefikConfigTree transport = usual ? TraefikConfigTree.MISSING : setUp.transport(protocol, name);
         if (usual && protocol == Protocol.HTTP && https) {
             transport = setUp.settings.tree().at("serversTransport");
         } else if (!usual && !transport.exists()) {
@@ -47,7 +47,7 @@ record TransportKeys(TraefikSetUp setUp, ServiceDraft draft) {
         keys.rest().forEach(key -> draft.close("the key " + key + " of the serversTransport " + name));
     }
 
-    void sendProxy(KeyTree settings) {
+    void sendProxy(TraefikConfigTree settings) {
         if (settings.exists()) {
             draft.keys.put("send_proxy", "v" + settings.at("version").node().asInt(2));
         }

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * The keys of one definition that no code has taken yet. A converter gets values only by taking them, and any key that
@@ -16,15 +16,15 @@ import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 final class UnreadKeys {
     private static final String API_FIELDS = "name provider type status error usedBy using serverStatus priorityStr";
 
-    private final KeyTree definition;
+    private final TraefikConfigTree definition;
     private final Set<List<String>> taken = new HashSet<>();
 
-    UnreadKeys(KeyTree definition) {
+    UnreadKeys(TraefikConfigTree definition) {
         this.definition = definition;
     }
 
     /** Returns the keys of a router, service or middleware, without the fields that Traefik's API adds. */
-    static UnreadKeys ofElement(KeyTree definition) {
+    static UnreadKeys ofElement(TraefikConfigTree definition) {
         UnreadKeys keys = new UnreadKeys(definition);
         keys.harmless(API_FIELDS);
         return keys;
@@ -34,9 +34,9 @@ final class UnreadKeys {
      * Returns the value at a key path such as {@code tls.options}, and marks it and all keys below it as handled by the
      * import.
      */
-    KeyTree take(String path) {
+    TraefikConfigTree take(String path) {
         List<String> spelt = new ArrayList<>();
-        KeyTree at = definition;
+        TraefikConfigTree at = definition;
         for (String key : path.split("\\.", -1)) {
             // If a key is written in two spellings, one is taken and the other stays unread.
             String own =

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.distribution.editions;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.Edition;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 
 /**
  * The result of replacing this node's registry files by a peer's version.
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Edition;
  * @param descends whether the new version was made from the old one, so that what it removes was removed on purpose
  * @param conflicts the copies of files whose edits the new version lacks
  */
-record Replacement(Edition from, Edition to, boolean descends, List<Path> conflicts) {
+record Replacement(RegistryVersion from, RegistryVersion to, boolean descends, List<Path> conflicts) {
 
     /** Returns the reason of the {@code registry_fetched} event, which says where overwritten local edits are kept. */
     String reason() {

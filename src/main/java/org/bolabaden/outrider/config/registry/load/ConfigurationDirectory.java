@@ -46,7 +46,7 @@ public final class ConfigurationDirectory {
     // The single file that is being checked, which takes the place of the usual file of its kind.
     private final Map<FileKind, Path> given;
     private volatile Set<Path> registryPaths = Set.of();
-    private volatile EarlierLoad lastGood = EarlierLoad.NONE;
+    private volatile RegistryLoadCache lastGood = RegistryLoadCache.NONE;
 
     /**
      * Creates the object without reading any file.
@@ -135,7 +135,7 @@ public final class ConfigurationDirectory {
      */
     public Registry registryOf(Path source, NodeSettings settings) throws ConfigurationException {
         ErrorCollector mistakes = new ErrorCollector();
-        Registry registry = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, mistakes)
+        Registry registry = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, mistakes)
                 .load(source)
                 .registry();
         mistakes.throwIfAny();
@@ -150,7 +150,7 @@ public final class ConfigurationDirectory {
     public Optional<Registry> wholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
             throws ConfigurationException {
         ErrorCollector mistakes = new ErrorCollector();
-        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, EarlierLoad.NONE, mistakes)
+        LoadedRegistry loaded = loader(Origin.GENERATION, source, settings, RegistryLoadCache.NONE, mistakes)
                 .load(source);
         mistakes.throwIfAny();
         return loaded.contents().keySet().equals(names)
@@ -308,14 +308,14 @@ public final class ConfigurationDirectory {
             registryPaths = source.watched();
             return new LoadedRegistry(Registry.EMPTY, "", Collections.emptySortedMap());
         }
-        EarlierLoad earlier = lastGood.under(settings.rights());
+        RegistryLoadCache earlier = lastGood.under(settings.rights());
         ErrorCollector found = new ErrorCollector();
         RegistryLoader loader = loader(Origin.USER, file.get(), settings, earlier, found);
         LoadedRegistry loaded = loader.load(file.get());
         if (!found.none() && !earlier.files().isEmpty()) {
             // Only a load of the whole text has the right places and words for a mistake.
             found = new ErrorCollector();
-            loader = loader(Origin.USER, file.get(), settings, EarlierLoad.NONE, found);
+            loader = loader(Origin.USER, file.get(), settings, RegistryLoadCache.NONE, found);
             loaded = loader.load(file.get());
         }
         if (found.none()) {
@@ -338,7 +338,7 @@ public final class ConfigurationDirectory {
     }
 
     private RegistryLoader loader(
-            Origin origin, Path source, NodeSettings settings, EarlierLoad earlier, ErrorCollector mistakes) {
+            Origin origin, Path source, NodeSettings settings, RegistryLoadCache earlier, ErrorCollector mistakes) {
         return new RegistryLoader(
                 origin,
                 source,

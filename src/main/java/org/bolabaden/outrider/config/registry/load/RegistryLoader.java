@@ -62,7 +62,7 @@ public final class RegistryLoader {
     private final ErrorCollector mistakes;
     private final RegistryAssembly assembly;
     private final FileContext context;
-    private final EarlierLoad earlier;
+    private final RegistryLoadCache earlier;
     private final Map<Path, DecodedServices> files = new HashMap<>();
     private final IncludeWalk walk = new IncludeWalk();
     private final Set<Path> begun = new HashSet<>();
@@ -76,7 +76,7 @@ public final class RegistryLoader {
             Path source,
             FileContext context,
             RegistryAssembly assembly,
-            EarlierLoad earlier,
+            RegistryLoadCache earlier,
             ErrorCollector mistakes) {
         this.earlier = earlier;
         this.origin = origin;
@@ -96,8 +96,8 @@ public final class RegistryLoader {
     }
 
     /** Returns what the next load can use of this one, which has made that registry. */
-    EarlierLoad forNextLoad(Registry made) {
-        return new EarlierLoad(context.limits().map(RegistryLimits::rights), files, made.services());
+    RegistryLoadCache forNextLoad(Registry made) {
+        return new RegistryLoadCache(context.limits().map(RegistryLimits::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */

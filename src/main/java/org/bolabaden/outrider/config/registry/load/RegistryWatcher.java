@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.support.files.FileEvents;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
@@ -145,11 +145,11 @@ public final class RegistryWatcher implements Stage {
             changed.run();
         }
         if (hints.isEmpty() || differs) {
-            return differs ? SETTLING : Cadence.pause(IDLE);
+            return differs ? SETTLING : AlignedTicks.pause(IDLE);
         }
         // A log in a directory of includes must not cause a poll for each of its lines.
         Deadline earliest = Deadline.after(SETTLING);
-        hints.get().await(Cadence.pause(IDLE));
+        hints.get().await(AlignedTicks.pause(IDLE));
         return earliest.remaining();
     }
 

@@ -41,7 +41,7 @@ public record DiscoveredRoute(
         Instant since,
         List<NodeName> apart,
         Copies copies,
-        Optional<NodeMark> mark) {
+        Optional<HopSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";
 

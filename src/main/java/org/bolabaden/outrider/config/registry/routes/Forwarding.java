@@ -31,12 +31,12 @@ public record Forwarding(
         List<String> peers,
         String authorities,
         EntryPoints here,
-        FleetMarks marks,
+        HopSecrets marks,
         Map<ServiceName, List<Target>> waysBack) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final Forwarding NONE =
-            new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN, FleetMarks.NONE);
+            new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN, HopSecrets.NONE);
 
     public Forwarding {
         closed = List.copyOf(closed);
@@ -51,7 +51,7 @@ public record Forwarding(
             List<String> peers,
             String authorities,
             EntryPoints here,
-            FleetMarks marks) {
+            HopSecrets marks) {
         this(listener, closed, peers, authorities, here, marks, Map.of());
     }
 

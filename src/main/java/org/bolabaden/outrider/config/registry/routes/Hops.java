@@ -53,7 +53,7 @@ public final class Hops {
     public static final String OF_NODE = "node";
 
     /**
-     * The header with the sender's {@link NodeMark}. HTTP forbids a proxy to pass this header on, so Traefik's rules see
+     * The header with the sender's {@link HopSecret}. HTTP forbids a proxy to pass this header on, so Traefik's rules see
      * it and the application does not, which might show it to a visitor. No client has a use for it in a request.
      */
     public static final String MARK = "Proxy-Authenticate";
@@ -61,13 +61,13 @@ public final class Hops {
     /** The beginning of the value of {@link #MARK}. */
     public static final String MARK_PREFIX = "Outrider ";
 
-    /** The header with the {@linkplain NodeMark#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
+    /** The header with the {@linkplain HopSecret#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
     public static final String NODE = "X-Outrider-Node";
 
     private Hops() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
-    public static Map<String, String> ofLastHop(String host, ClientAddressNeeds terms, Optional<NodeMark> mark) {
+    public static Map<String, String> ofLastHop(String host, ClientAddressNeeds terms, Optional<HopSecret> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);

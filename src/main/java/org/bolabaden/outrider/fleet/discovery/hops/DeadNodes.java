@@ -50,7 +50,7 @@ final class DeadNodes implements EdgeFollower {
      *
      * @param targets the address to try for every other node of the fleet
      */
-    synchronized void follow(NodeContact contact, Map<NodeName, LivenessTarget> targets) {
+    synchronized void follow(PeerReachability contact, Map<NodeName, LivenessTarget> targets) {
         silent.keySet().removeIf(node -> !contact.silent().containsKey(node) || !targets.containsKey(node));
         contact.silent().forEach((node, heard) -> {
             LivenessTarget target = targets.get(node);

@@ -85,7 +85,7 @@ public final class FleetLinks implements AutoCloseable {
      *
      * @param targets the address at which each other node shows that it is alive
      */
-    public void follow(HopChoices fleet, NodeContact contact, Map<NodeName, LivenessTarget> targets) {
+    public void follow(HopChoices fleet, PeerReachability contact, Map<NodeName, LivenessTarget> targets) {
         dead.follow(contact, targets);
         if (!fleet.equals(followed)) {
             hops.worker().wake();

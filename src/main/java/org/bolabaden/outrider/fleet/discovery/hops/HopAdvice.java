@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
@@ -78,9 +78,9 @@ public record HopAdvice(HopChoices fleet) {
     /**
      * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
      */
-    private boolean needsProxy(EdgeScheme scheme, HopNeeds needs) {
+    private boolean needsProxy(EdgeScheme scheme, HeaderHopRequirements needs) {
         return comesByHeaders(scheme)
-                && (needs.level() == HopNeeds.Level.ADDRESS
+                && (needs.level() == HeaderHopRequirements.Level.ADDRESS
                         || fleet.entryPoints()
                                 .filter(entryPoint -> entryPoint.scheme() == scheme)
                                 .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)

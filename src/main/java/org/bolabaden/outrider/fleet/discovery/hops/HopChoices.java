@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.FleetMarks;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
@@ -56,16 +56,16 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
         return Optional.ofNullable(offers.get(self));
     }
 
-    public Optional<NodeMark> ownMark() {
+    public Optional<HopSecret> ownMark() {
         return own().flatMap(NodeOffers::mark);
     }
 
-    public FleetMarks marks() {
-        List<NodeMark> all =
+    public HopSecrets marks() {
+        List<HopSecret> all =
                 offers.values().stream().flatMap(one -> one.mark().stream()).toList();
-        Map<NodeName, NodeMark> byNode = new HashMap<>();
+        Map<NodeName, HopSecret> byNode = new HashMap<>();
         offers.forEach((node, said) -> said.mark().ifPresent(mark -> byNode.put(node, mark)));
-        return new FleetMarks(
+        return new HopSecrets(
                 ownMark(), ownMark().isPresent() && all.size() == offers.size() ? all : List.of(), byNode);
     }
 

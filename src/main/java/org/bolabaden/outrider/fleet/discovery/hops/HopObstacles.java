@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
@@ -20,7 +20,7 @@ public record HopObstacles(HopChoices choices) {
      * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
      * remedies; empty if it does.
      */
-    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HopNeeds needs) {
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
         if (needs.exactEntryPoint()
                 && choices.proof(entryPoint)
                         .filter(HopProbeResult::atEntryPoint)
@@ -37,12 +37,12 @@ public record HopObstacles(HopChoices choices) {
         return "a host pattern needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
     }
 
-    private Optional<String> unmet(NodeEntryPoint entryPoint, HopNeeds needs) {
+    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
         EdgeFacts.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {
             return Optional.empty();
         }
-        if (needs.level() == HopNeeds.Level.ADDRESS) {
+        if (needs.level() == HeaderHopRequirements.Level.ADDRESS) {
             return Optional.of(needs.cause());
         }
         if (!here.guards().containsAll(needs.repeated())) {
@@ -50,7 +50,7 @@ public record HopObstacles(HopChoices choices) {
                     + " has a middleware that may depend on the client's address,"
                     + " and this node's entry point does not have the same");
         }
-        return needs.level() == HopNeeds.Level.FORWARDED
+        return needs.level() == HeaderHopRequirements.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
                 : Optional.empty();
     }

@@ -42,7 +42,7 @@ record HopProbeTargets(HopChoices choices) {
      */
     Map<NodeEntryPoint, EntryPointProbes.Request> ownerQuestions() {
         Map<NodeEntryPoint, EntryPointProbes.Request> questions = new TreeMap<>();
-        Stream.concat(choices.entryPoints(), new OwnHop(choices).entryPoints())
+        Stream.concat(choices.entryPoints(), new LoopbackProxyHop(choices).entryPoints())
                 .filter(entryPoint -> !isMissing(entryPoint.node()))
                 .forEach(entryPoint -> choices.address(entryPoint)
                         .ifPresent(address -> questions.put(
@@ -94,7 +94,10 @@ record HopProbeTargets(HopChoices choices) {
                                 .distinct()
                                 .toList()));
         if (!hosts.isEmpty()) {
-            new OwnHop(choices).forWebSockets().filter(choices::takesProxy).forEach(own -> hosts.put(own, List.of()));
+            new LoopbackProxyHop(choices)
+                    .forWebSockets()
+                    .filter(choices::takesProxy)
+                    .forEach(own -> hosts.put(own, List.of()));
         }
         List<Endpoint> ownEdges = choices.own().map(nodeOffers -> Endpoint.of(nodeOffers.edge())).stream()
                 .flatMap(edge -> Stream.concat(

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.LastResult;
@@ -142,7 +142,7 @@ final class HopProber implements AutoCloseable {
                         || now.settings().haproxy().socket().isPresent())) {
             worker.mayRest(Collections.min(List.of(owners.pause(), listener.pause())));
         }
-        return Collections.min(List.of(Cadence.pause(PACE), owners.pause(), listener.pause()));
+        return Collections.min(List.of(AlignedTicks.pause(PACE), owners.pause(), listener.pause()));
     }
 
     private void publish(KnownHops next) {

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.ownership.NodeStates;
  * @param renamed the new name of each node that still gets requests under its former one
  */
 public record NodeMoves(
-        Map<NodeName, NodeReach> reaches,
+        Map<NodeName, NodeConnectivity> reaches,
         Map<NodeName, Instant> held,
         Map<NodeName, Instant> left,
         Map<NodeName, NodeOffers> offers,
@@ -78,8 +78,8 @@ public record NodeMoves(
     }
 
     private final class Step {
-        private final Map<NodeName, NodeReach> present = new TreeMap<>();
-        private final Map<NodeName, NodeReach> nextReaches = new TreeMap<>();
+        private final Map<NodeName, NodeConnectivity> present = new TreeMap<>();
+        private final Map<NodeName, NodeConnectivity> nextReaches = new TreeMap<>();
         private final Map<NodeName, Instant> nextHeld = new HashMap<>();
         private final Map<NodeName, Instant> nextLeft = new HashMap<>();
         private final Map<NodeName, NodeName> names = new HashMap<>();
@@ -94,14 +94,15 @@ public record NodeMoves(
             this.words = new TreeMap<>(said);
             this.nextHops = proven;
             this.now = now;
-            choices.offers().forEach((node, nodeOffers) -> present.put(node, NodeReach.of(node, nodeOffers, proven)));
+            choices.offers()
+                    .forEach((node, nodeOffers) -> present.put(node, NodeConnectivity.of(node, nodeOffers, proven)));
             present.keySet().retainAll(peers.peers().keySet());
             nextReaches.putAll(present);
         }
 
-        void ofPeer(NodeReach old) {
+        void ofPeer(NodeConnectivity old) {
             NodeName node = old.node();
-            Optional<NodeReach> fresh = Optional.ofNullable(present.get(node));
+            Optional<NodeConnectivity> fresh = Optional.ofNullable(present.get(node));
             if (fresh.filter(old::leadsToTheSamePlaceAs).isPresent()) {
                 nextReaches.put(node, fresh.get().orProvenAs(old));
             } else if (words.containsKey(node)
@@ -117,7 +118,7 @@ public record NodeMoves(
          * Finds the new name of a renamed node: the peer that now has its address. A peer that was already known before
          * the renaming is a different node.
          */
-        Optional<NodeName> successor(NodeReach old) {
+        Optional<NodeName> successor(NodeConnectivity old) {
             Set<NodeName> earlier =
                     held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : reaches.keySet();
             return peers.peers().entrySet().stream()
@@ -131,16 +132,16 @@ public record NodeMoves(
          * Keeps a renamed node reachable under its former name. Until it reports under its new name, its last routes
          * stay valid, like those of any silent node.
          */
-        void ofRenamed(NodeReach old, NodeName name) {
+        void ofRenamed(NodeConnectivity old, NodeName name) {
             NodeName former = old.node();
-            Optional<NodeReach> fresh = Optional.ofNullable(present.get(name));
+            Optional<NodeConnectivity> fresh = Optional.ofNullable(present.get(name));
             boolean done = left.containsKey(former)
                     || fresh.filter(reach -> reach.canReplace(old) || isOver(held, former, LONGEST_HOLD))
                             .isPresent();
             if (!done) {
                 nextHeld.put(former, held.getOrDefault(former, now));
                 names.put(former, name);
-                keep(old, old.carrying(fresh.map(NodeReach::said).orElse(old.said())));
+                keep(old, old.carrying(fresh.map(NodeConnectivity::said).orElse(old.said())));
                 words.computeIfPresent(name, (_, nodeOffers) -> nodeOffers.withoutRoutes());
             } else if (!isOver(left, former, OVERLAP)) {
                 nextLeft.put(former, left.getOrDefault(former, now));
@@ -148,9 +149,10 @@ public record NodeMoves(
             }
         }
 
-        private void keep(NodeReach old, NodeOffers nodeOffers) {
+        private void keep(NodeConnectivity old, NodeOffers nodeOffers) {
             nextReaches.put(
-                    old.node(), new NodeReach(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
+                    old.node(),
+                    new NodeConnectivity(old.node(), nodeOffers, old.addresses(), old.results(), old.through()));
             words.put(old.node(), nodeOffers);
             nextHops = old.in(nextHops);
         }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.links;
 
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -27,13 +27,13 @@ final class HopProbe {
         this.budget = budget;
     }
 
-    /** Tests an entry point for visitors, which has the {@link HopRouters}. Empty if Traefik does not answer. */
+    /** Tests an entry point for visitors, which has the {@link LinkTestRouters}. Empty if Traefik does not answer. */
     Optional<HopProbeResult> ofEntryPoint(boolean wantsProxy) {
         if (!answers(address)) {
             return Optional.empty();
         }
-        boolean atEntryPoint = confirms(HopRouters.ENTRY_POINT_TEST);
-        boolean asNode = atEntryPoint && confirms(HopRouters.NODE);
+        boolean atEntryPoint = confirms(LinkTestRouters.ENTRY_POINT_TEST);
+        boolean asNode = atEntryPoint && confirms(LinkTestRouters.NODE);
         return ifStillAnswering(
                 new HopProbeResult(address, atEntryPoint, asNode, atEntryPoint && wantsProxy && trustsHeader()));
     }
@@ -49,7 +49,7 @@ final class HopProbe {
     }
 
     static boolean answers(Endpoint address) {
-        ProxyProbe.Reply reply = ProxyProbe.greet(address, HopRouters.SOURCE);
+        ProxyProbe.Reply reply = ProxyProbe.greet(address, LinkTestRouters.SOURCE);
         return reply == ProxyProbe.Reply.TLS || reply == ProxyProbe.Reply.HTTP;
     }
 
@@ -58,8 +58,8 @@ final class HopProbe {
     }
 
     private boolean trustsHeader() {
-        return is(ProxyProbe.Reply.CLOSED, ProxyProbe.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE))
-                && is(ProxyProbe.Reply.TLS, ProxyProbe.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE));
+        return is(ProxyProbe.Reply.CLOSED, ProxyProbe.greetAs(LinkTestRouters.MADE_UP, address, LinkTestRouters.SOURCE))
+                && is(ProxyProbe.Reply.TLS, ProxyProbe.greetAs(OTHER_SOURCE, address, LinkTestRouters.SOURCE));
     }
 
     private boolean is(ProxyProbe.Reply expected, ProxyProbe.Reply reply) {

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -27,8 +27,8 @@ final class OwnTraefik {
                 .iterator();
         while (places.hasNext()) {
             Endpoint place = places.next();
-            if (ProxyProbe.greet(place, HopRouters.SOURCE) == ProxyProbe.Reply.TLS) {
-                ProxyProbe.Reply reply = ProxyProbe.greet(place, HopRouters.LISTENER);
+            if (ProxyProbe.greet(place, LinkTestRouters.SOURCE) == ProxyProbe.Reply.TLS) {
+                ProxyProbe.Reply reply = ProxyProbe.greet(place, LinkTestRouters.LISTENER);
                 if (reply != ProxyProbe.Reply.TLS) {
                     return reply == ProxyProbe.Reply.HTTP ? reply : ProxyProbe.Reply.CLOSED;
                 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.routes.Hops;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -70,9 +70,10 @@ public final class ProxyProbe {
      * answer.
      */
     static int status(Endpoint listener, String to) {
-        String request = "GET / HTTP/1.1\r\nHost: " + HopRouters.ENTRY_POINT_TEST + "\r\n" + HopNames.HEADER + ": " + to
-                + "\r\nX-Forwarded-For: " + HopRouters.MADE_UP + "\r\n" + Hops.HEADER + ": " + Hops.LAST
-                + "\r\nConnection: close\r\n\r\n";
+        String request =
+                "GET / HTTP/1.1\r\nHost: " + LinkTestRouters.ENTRY_POINT_TEST + "\r\n" + HopNames.HEADER + ": " + to
+                        + "\r\nX-Forwarded-For: " + LinkTestRouters.MADE_UP + "\r\n" + Hops.HEADER + ": " + Hops.LAST
+                        + "\r\nConnection: close\r\n\r\n";
         return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))
                 .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))
                 .filter(line -> STATUS.matcher(line).matches())

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 
 /**
@@ -30,7 +30,7 @@ public record EdgeFacts(
         List<String> tlsOptions,
         Map<EdgeScheme, OfEntryPoint> entryPoints,
         Links links,
-        Optional<NodeMark> mark,
+        Optional<HopSecret> mark,
         PatternFacts patterns,
         EntryPointSummary summary) {
 
@@ -66,7 +66,7 @@ public record EdgeFacts(
         return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, entryPoints, other, mark, patterns, summary);
     }
 
-    public EdgeFacts with(NodeMark own) {
+    public EdgeFacts with(HopSecret own) {
         return new EdgeFacts(
                 provable, quiet, carries, wide, tlsOptions, entryPoints, links, Optional.of(own), patterns, summary);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
@@ -109,7 +109,7 @@ final class EdgeFactsJson {
                 names(from.path("tls_options")),
                 entryPoints,
                 links(from),
-                NodeMark.parse(from.path("mark").asText()),
+                HopSecret.parse(from.path("mark").asText()),
                 new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
                 summary(from.path("summary"))));
     }

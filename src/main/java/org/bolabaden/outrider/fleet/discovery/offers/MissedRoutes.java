@@ -71,7 +71,7 @@ public record MissedRoutes(Set<String> once, Map<String, Instant> emptied) {
     /**
      * Returns the key under which an earlier release saved this route, or else its present key. That release prefixed
      * some router names with their entry point. Finding the old key lets the route keep its age and its
-     * {@link HopNeeds#excused} flags across an upgrade.
+     * {@link HeaderHopRequirements#excused} flags across an upgrade.
      */
     private static String formerKey(OfferedRoute route, List<OfferedRoute> last, List<OfferedRoute> found) {
         return last.stream()

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.NodeMark;
+import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -91,7 +91,7 @@ public record NodeOffers(
     }
 
     /** Returns the mark of the node's requests; empty if its release sends none. */
-    public Optional<NodeMark> mark() {
+    public Optional<HopSecret> mark() {
         return facts.flatMap(EdgeFacts::mark);
     }
 

@@ -121,8 +121,8 @@ public record OfferedRoute(
      * visitor's address.
      */
     public Claim.Guard protection() {
-        boolean byAddress =
-                variants.values().stream().anyMatch(variant -> variant.needs().level() != HopNeeds.Level.NOTHING);
+        boolean byAddress = variants.values().stream()
+                .anyMatch(variant -> variant.needs().level() != HeaderHopRequirements.Level.NOTHING);
         return new Claim.Guard(
                 allowed(), guard, byAddress, variant(mainScheme()).orElseThrow().guards());
     }
@@ -166,7 +166,7 @@ public record OfferedRoute(
 
     /**
      * Returns this route with what must survive from the previous reading of Traefik: when it was first seen, and
-     * whether it may keep the hop by headers after an upgrade ({@link HopNeeds#excused}).
+     * whether it may keep the hop by headers after an upgrade ({@link HeaderHopRequirements#excused}).
      */
     OfferedRoute after(OfferedRoute known) {
         Map<EdgeScheme, OfferedVariant> next = new EnumMap<>(variants);

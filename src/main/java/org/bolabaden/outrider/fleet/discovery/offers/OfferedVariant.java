@@ -15,16 +15,21 @@ import org.bolabaden.outrider.fleet.ownership.NamedGuard;
  * @param guards that router's guards other than address lists, sorted; empty too if the owner does not name them
  */
 public record OfferedVariant(
-        int priority, int highest, String tlsOptions, HopNeeds needs, boolean beforeRedirect, List<NamedGuard> guards) {
+        int priority,
+        int highest,
+        String tlsOptions,
+        HeaderHopRequirements needs,
+        boolean beforeRedirect,
+        List<NamedGuard> guards) {
     public OfferedVariant {
         guards = guards.stream().sorted().toList();
     }
 
-    public OfferedVariant(int priority, int highest, String tlsOptions, HopNeeds needs) {
+    public OfferedVariant(int priority, int highest, String tlsOptions, HeaderHopRequirements needs) {
         this(priority, highest, tlsOptions, needs, false, List.of());
     }
 
-    OfferedVariant with(HopNeeds other, int otherHighest) {
+    OfferedVariant with(HeaderHopRequirements other, int otherHighest) {
         return new OfferedVariant(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
     }
 

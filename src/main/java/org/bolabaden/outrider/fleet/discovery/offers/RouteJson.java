@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
  * Writes and reads an {@link OfferedRoute} as JSON. The flat fields are for the release that knows only the hop by
- * headers. {@code legs} repeats them for each scheme, with its {@link HopNeeds}.
+ * headers. {@code legs} repeats them for each scheme, with its {@link HeaderHopRequirements}.
  */
 public final class RouteJson {
     private static final int LONGEST_CAUSE = 2_000;
@@ -92,7 +92,7 @@ public final class RouteJson {
      * of routes.
      */
     private static void write(OfferedVariant variant, ObjectNode into) {
-        HopNeeds needs = variant.needs();
+        HeaderHopRequirements needs = variant.needs();
         into.put("priority", variant.priority());
         if (variant.highest() != variant.priority()) {
             into.put("highest", variant.highest());
@@ -100,7 +100,7 @@ public final class RouteJson {
         if (!variant.tlsOptions().isEmpty()) {
             into.put("tls_options", variant.tlsOptions());
         }
-        if (!needs.equals(HopNeeds.NONE)) {
+        if (!needs.equals(HeaderHopRequirements.NONE)) {
             into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
                     .put("door", needs.exactEntryPoint())
                     .put("cause", needs.cause())
@@ -159,7 +159,10 @@ public final class RouteJson {
                 variants.put(
                         scheme,
                         new OfferedVariant(
-                                priority, priority, "", HopNeeds.unjudged(OffersJson.texts(route.path("allowed")))));
+                                priority,
+                                priority,
+                                "",
+                                HeaderHopRequirements.unjudged(OffersJson.texts(route.path("allowed")))));
             }
         }
         if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
@@ -196,7 +199,7 @@ public final class RouteJson {
         return unknown.isEmpty()
                 ? variant
                 : variant.with(
-                        HopNeeds.of(HopNeeds.Level.UNKNOWN, cause, true)
+                        HeaderHopRequirements.of(HeaderHopRequirements.Level.UNKNOWN, cause, true)
                                 .allowing(variant.needs().allowed()),
                         variant.highest());
     }
@@ -207,7 +210,7 @@ public final class RouteJson {
                 priority,
                 from.path("highest").asInt(priority),
                 from.path("tls_options").asText(),
-                new HopNeeds(
+                new HeaderHopRequirements(
                         level(from.path("needs").asText("nothing")),
                         OffersJson.texts(from.path("allowed")),
                         OffersJson.texts(from.path("repeated")),
@@ -221,12 +224,12 @@ public final class RouteJson {
      * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
      * for which no hop is safe.
      */
-    private static HopNeeds.Level level(String word) {
+    private static HeaderHopRequirements.Level level(String word) {
         return switch (word) {
-            case "nothing" -> HopNeeds.Level.NOTHING;
-            case "forwarded" -> HopNeeds.Level.FORWARDED;
-            case "address" -> HopNeeds.Level.ADDRESS;
-            default -> HopNeeds.Level.UNKNOWN;
+            case "nothing" -> HeaderHopRequirements.Level.NOTHING;
+            case "forwarded" -> HeaderHopRequirements.Level.FORWARDED;
+            case "address" -> HeaderHopRequirements.Level.ADDRESS;
+            default -> HeaderHopRequirements.Level.UNKNOWN;
         };
     }
 }

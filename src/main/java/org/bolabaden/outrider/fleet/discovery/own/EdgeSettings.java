@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * The settings of a node's Traefik that make no difference on one host, but matter when requests pass two nodes.
@@ -32,7 +32,7 @@ public record EdgeSettings(
     /** Reads the settings for the entry point at which other nodes' requests arrive. */
     public static EdgeSettings read(TraefikConfig config, EntryPoints names) {
         String name = names.secure().or(names::plain).orElse("");
-        EntryPoint edge = config.entryPoints().getOrDefault(name, new EntryPoint(name, KeyTree.MISSING));
+        EntryPoint edge = config.entryPoints().getOrDefault(name, new EntryPoint(name, TraefikConfigTree.MISSING));
         return new EdgeSettings(
                 edge.readTimeout(),
                 entryPointsOf("acme-http-bypass@internal", config),
@@ -52,7 +52,7 @@ public record EdgeSettings(
     }
 
     private static boolean limitsByAddress(Middleware middleware) {
-        KeyTree source = middleware.settings().at("sourceCriterion");
+        TraefikConfigTree source = middleware.settings().at("sourceCriterion");
         return (middleware.type().equals("ratelimit")
                         || (middleware.type().equals("inflightreq")
                                 && source.at("ipStrategy").exists()))

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HopNeeds}:
+ * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HeaderHopRequirements}:
  * the conditions under which another node may forward its requests without the PROXY protocol. Pure.
  *
  * <p>Another node forwards a request for one route, but the owner's Traefik chooses among all its routers. So a route
@@ -44,7 +44,7 @@ final class EntryPointRouters {
     private final List<Router> wide = new ArrayList<>();
     private final List<EntryPoint> rivals;
 
-    private record Judged(List<RequestChain> passages, HopNeeds needs) {}
+    private record Judged(List<RequestChain> passages, HeaderHopRequirements needs) {}
 
     EntryPointRouters(EdgeScheme scheme, TraefikConfig config, ChainResolver chains, HeaderHopPolicy judge) {
         this.scheme = scheme;
@@ -175,14 +175,17 @@ final class EntryPointRouters {
                 .mapToInt(Router::priority)
                 .max()
                 .orElse(Integer.MIN_VALUE);
-        HopNeeds needs = judged(router).needs();
+        HeaderHopRequirements needs = judged(router).needs();
         int highest = router.priority();
         for (Router other : taking) {
             boolean counts = offered.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
-            HopNeeds inherited =
-                    counts && !other.equals(router) ? inherited(other, offered.test(other)) : HopNeeds.NONE;
+            HeaderHopRequirements inherited = counts && !other.equals(router)
+                    ? inherited(other, offered.test(other))
+                    : HeaderHopRequirements.NONE;
             needs = needs.and(inherited);
-            highest = inherited.level() == HopNeeds.Level.ADDRESS ? Math.max(highest, other.priority()) : highest;
+            highest = inherited.level() == HeaderHopRequirements.Level.ADDRESS
+                    ? Math.max(highest, other.priority())
+                    : highest;
         }
         return new OfferedVariant(
                 router.priority(), highest, tlsOptions(router), needs.withExactEntryPoint(differsAtRival(host)));
@@ -210,12 +213,12 @@ final class EntryPointRouters {
      * route's requests. If that router has an address list and is not shared, only the owner can apply the list, and
      * must see the visitor's own address.
      */
-    private HopNeeds inherited(Router other, boolean offered) {
-        HopNeeds needs = judged(other).needs();
+    private HeaderHopRequirements inherited(Router other, boolean offered) {
+        HeaderHopRequirements needs = judged(other).needs();
         return offered || needs.allowed().isEmpty()
                 ? needs
-                : needs.and(HopNeeds.of(
-                        HopNeeds.Level.ADDRESS,
+                : needs.and(HeaderHopRequirements.of(
+                        HeaderHopRequirements.Level.ADDRESS,
                         "the router " + other.shortName() + " has an IP allowlist and is local only",
                         true));
     }

@@ -12,19 +12,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds.Level;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.files.Sha256;
 
@@ -69,7 +69,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Returns the advice to list a middleware under {@code discovery.harmless} instead of setting up the PROXY hop;
      * empty text if the hop by headers would certainly let strangers in.
      */
-    public static String orHarmless(HopNeeds needs) {
+    public static String orHarmless(HeaderHopRequirements needs) {
         return needs.certain()
                 ? ""
                 : ". Or, if it lets in the same clients from any address, name it under discovery.harmless in services.yaml";
@@ -79,8 +79,8 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Returns the conditions under which a router's requests may be forwarded without the PROXY protocol. They follow
      * from the entry point, and from each router, middleware and service that the requests can pass.
      */
-    HopNeeds needs(List<RequestChain> passages) {
-        Stream<HopNeeds> parts = passages.stream()
+    HeaderHopRequirements needs(List<RequestChain> passages) {
+        Stream<HeaderHopRequirements> parts = passages.stream()
                 .flatMap(passage -> Stream.of(
                                 Stream.of(unknownKeys(entryPoint, "the entry point")),
                                 passage.routers().stream().map(this::ofRouter),
@@ -89,7 +89,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                                         .map(this::ofStep),
                                 passage.services().stream().map(this::ofService))
                         .flatMap(Function.identity()));
-        return parts.reduce(ofLists(passages), HopNeeds::and);
+        return parts.reduce(ofLists(passages), HeaderHopRequirements::and);
     }
 
     /** Returns the fingerprints of the entry point's middlewares that Outrider does not understand. */
@@ -104,50 +104,51 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         return rules.isHarmless(step.middleware().name()) || rules.isHarmless(step.listedAs());
     }
 
-    private HopNeeds ofRouter(Router router) {
+    private HeaderHopRequirements ofRouter(Router router) {
         boolean byAddress = router.rule().stream()
                 .flatMap(Rule::matchers)
                 .anyMatch(matcher -> matcher.name().equals("clientip")
                         || (matcher.name().startsWith("header")
                                 && ADDRESS_HEADER.matcher(matcher.argument()).matches()));
         if (byAddress) {
-            return HopNeeds.of(
+            return HeaderHopRequirements.of(
                     Level.ADDRESS, "the rule of " + router.shortName() + " matches on the client's address", true);
         }
         return router.rule().isEmpty()
-                ? HopNeeds.of(Level.ADDRESS, "the rule of " + router.shortName() + " cannot be read", false)
+                ? HeaderHopRequirements.of(
+                        Level.ADDRESS, "the rule of " + router.shortName() + " cannot be read", false)
                 : unknownKeys(router, "the router");
     }
 
-    private HopNeeds ofService(TraefikService service) {
-        return service.type().equals("internal") ? HopNeeds.NONE : unknownKeys(service, "the service");
+    private HeaderHopRequirements ofService(TraefikService service) {
+        return service.type().equals("internal") ? HeaderHopRequirements.NONE : unknownKeys(service, "the service");
     }
 
-    private HopNeeds unknownKeys(Element element, String kind) {
+    private HeaderHopRequirements unknownKeys(Element element, String kind) {
         return element.unknownKeys().isEmpty() || rules.isHarmless(element.name())
-                ? HopNeeds.NONE
-                : HopNeeds.of(Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
+                ? HeaderHopRequirements.NONE
+                : HeaderHopRequirements.of(Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
     }
 
     private static String unknown(Element element) {
         return " has a key that Outrider does not know (" + String.join(", ", element.unknownKeys()) + ")";
     }
 
-    private HopNeeds ofStep(RequestChain.Step step) {
+    private HeaderHopRequirements ofStep(RequestChain.Step step) {
         Middleware middleware = step.middleware();
         Optional<String> doubt = doubt(middleware).map(why -> "the middleware " + middleware.name() + why);
         if (doubt.isEmpty()) {
-            return HopNeeds.NONE;
+            return HeaderHopRequirements.NONE;
         }
         if (step.source() == RequestChain.Source.ENTRY_POINT) {
-            return HopNeeds.repeating(fingerprint(middleware), doubt.get());
+            return HeaderHopRequirements.repeating(fingerprint(middleware), doubt.get());
         }
         return getsVisitorAddress(middleware)
-                ? HopNeeds.of(
+                ? HeaderHopRequirements.of(
                         Level.FORWARDED,
                         "the auth middleware " + middleware.name() + " takes the client's address from X-Forwarded-For",
                         false)
-                : HopNeeds.of(Level.ADDRESS, doubt.get(), false);
+                : HeaderHopRequirements.of(Level.ADDRESS, doubt.get(), false);
     }
 
     /**
@@ -183,33 +184,35 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Judges the address lists of a router. The first node can apply one list in the owner's place, if every request
      * passes that list and it lets the nodes themselves in.
      */
-    private HopNeeds ofLists(List<RequestChain> passages) {
+    private HeaderHopRequirements ofLists(List<RequestChain> passages) {
         List<List<Middleware>> byPassage =
                 passages.stream().map(this::lists).distinct().toList();
         List<Middleware> lists =
                 byPassage.stream().flatMap(List::stream).distinct().toList();
         if (lists.isEmpty()) {
-            return HopNeeds.NONE;
+            return HeaderHopRequirements.NONE;
         }
         List<List<String>> ranges = lists.stream()
                 .map(list -> list.settings().at("sourceRange").texts())
                 .distinct()
                 .toList();
-        HopNeeds strategies = lists.stream().map(this::ofStrategy).reduce(HopNeeds.NONE, HopNeeds::and);
+        HeaderHopRequirements strategies =
+                lists.stream().map(this::ofStrategy).reduce(HeaderHopRequirements.NONE, HeaderHopRequirements::and);
         String name = "the IP allowlist " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
         if (strategies.level() == Level.ADDRESS) {
             return strategies;
         }
         if (ranges.size() > 1 || byPassage.contains(List.of())) {
-            return HopNeeds.of(
+            return HeaderHopRequirements.of(
                             Level.ADDRESS,
                             name + " is not one list for all its requests, which another node could apply",
                             true)
                     .allowing(ranges.stream().flatMap(List::stream).toList());
         }
         return nodes.areAllIn(ranges.getFirst())
-                ? HopNeeds.NONE.allowing(ranges.getFirst())
-                : HopNeeds.of(Level.ADDRESS, name + " would see a node's address, and does not allow all nodes", true)
+                ? HeaderHopRequirements.NONE.allowing(ranges.getFirst())
+                : HeaderHopRequirements.of(
+                                Level.ADDRESS, name + " would see a node's address, and does not allow all nodes", true)
                         .allowing(ranges.getFirst());
     }
 
@@ -224,16 +227,16 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * A list with {@code depth} or {@code excludedIPs} reads X-Forwarded-For, to which a hop adds an address. So the list may judge a
      * visitor differently than on one host. Strangers pass it if it counts by depth, or if it does not exclude all nodes.
      */
-    private HopNeeds ofStrategy(Middleware list) {
-        KeyTree strategy = list.settings().at("ipStrategy");
+    private HeaderHopRequirements ofStrategy(Middleware list) {
+        TraefikConfigTree strategy = list.settings().at("ipStrategy");
         List<String> excluded = strategy.at("excludedIPs").texts();
         boolean counts = strategy.at("depth").node().asInt() > 0;
         return counts || !excluded.isEmpty()
-                ? HopNeeds.of(
+                ? HeaderHopRequirements.of(
                         Level.ADDRESS,
                         "the IP allowlist " + list.name() + " reads X-Forwarded-For, to which a hop adds an address",
                         counts || !nodes.areAllIn(excluded))
-                : HopNeeds.NONE;
+                : HeaderHopRequirements.NONE;
     }
 
     static boolean isList(Middleware middleware) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
@@ -283,7 +283,7 @@ final class OfferCollector {
                 EdgeScheme.HTTP,
                 route.variant(EdgeScheme.HTTP)
                         .map(OfferedVariant::asBeforeRedirect)
-                        .orElse(new OfferedVariant(priority, priority, "", HopNeeds.NONE)));
+                        .orElse(new OfferedVariant(priority, priority, "", HeaderHopRequirements.NONE)));
     }
 
     /**

@@ -12,11 +12,11 @@ import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /** Reads the {@link EdgeFacts} of this node from its Traefik and its settings. Pure. */
 public final class OwnEdgeFacts {
@@ -50,7 +50,7 @@ public final class OwnEdgeFacts {
         entryPoints.forEach((scheme, entryPoint) -> facts.put(
                 scheme,
                 factsOf(entryPoint, new HeaderHopPolicy(rules.names(), rules.nodes(), entryPoint).guards(config))));
-        boolean provable = HopRouters.canBeWritten(settings.templates());
+        boolean provable = LinkTestRouters.canBeWritten(settings.templates());
         return new EdgeFacts(
                         provable,
                         version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
@@ -86,7 +86,7 @@ public final class OwnEdgeFacts {
     }
 
     private static EdgeFacts.OfEntryPoint factsOf(EntryPoint entryPoint, List<String> guards) {
-        KeyTree encoded = entryPoint.encodedCharacters();
+        TraefikConfigTree encoded = entryPoint.encodedCharacters();
         return new EdgeFacts.OfEntryPoint(
                 ranges(entryPoint.forwardedHeaders()),
                 ranges(entryPoint.proxyProtocol()),

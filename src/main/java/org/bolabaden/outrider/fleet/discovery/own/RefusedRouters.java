@@ -19,8 +19,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleRepair;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
@@ -107,7 +107,7 @@ public record RefusedRouters(
     private StepFault fault(Router router, boolean outage) {
         if (router.enabled() && hasOldPattern(router)) {
             return new StepFault(
-                    VisitorStep.OWNER_ROUTER,
+                    RequestPathStep.OWNER_ROUTER,
                     "old_syntax",
                     "a rule in the syntax of Traefik 2",
                     "Traefik on " + self + " takes the braces in the rule of " + router.shortName() + " for plain text",
@@ -117,7 +117,7 @@ public record RefusedRouters(
                     false);
         }
         return new StepFault(
-                VisitorStep.OWNER_ROUTER,
+                RequestPathStep.OWNER_ROUTER,
                 "refused",
                 router.enabled() ? "a router with an unknown entry point" : "a router that Traefik refuses",
                 "Traefik on " + self + " says of " + router.shortName() + ": " + router.errors(),

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 import org.bolabaden.outrider.support.observe.QuotableText;
 
 /**
@@ -102,7 +102,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
         return new NameFault(
                 String.valueOf(file.path().getFileName()),
                 new StepFault(
-                        VisitorStep.OWNER_ROUTER,
+                        RequestPathStep.OWNER_ROUTER,
                         "invalid_file",
                         "an error that stops Traefik's file provider",
                         file.path() + " on " + self + " " + why,
@@ -113,7 +113,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
     private StepFault invalid(UserFile file, boolean outage) {
         int line = file.brokenLine().orElse(0);
         return new StepFault(
-                VisitorStep.OWNER_ROUTER,
+                RequestPathStep.OWNER_ROUTER,
                 "invalid_file",
                 outage ? "a router that Traefik has not loaded" : "an error that stops Traefik's file provider",
                 file.path() + (line == 0 ? "" : ":" + line) + " on " + self + " is not valid " + file.format(),
@@ -123,7 +123,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
 
     private StepFault notLoaded(UserFile file) {
         return new StepFault(
-                VisitorStep.OWNER_ROUTER,
+                RequestPathStep.OWNER_ROUTER,
                 "file_not_loaded",
                 "a router that Traefik has not loaded",
                 file.path() + " on " + self + " has a router for it, and Traefik has none",

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -25,10 +25,10 @@ public record Outages(
         Set<NodeName> dead,
         Set<PassthroughPortProbes.Port> silent,
         Map<Copy, NodeName> waiting,
-        Holdings holdings) {
+        ElectionOutcome holdings) {
 
     /** The state in which nothing is out. */
-    public static final Outages NONE = new Outages(Set.of(), Set.of(), Set.of(), Map.of(), Holdings.NONE);
+    public static final Outages NONE = new Outages(Set.of(), Set.of(), Set.of(), Map.of(), ElectionOutcome.NONE);
 
     /** One node's container for a passed name. */
     public record Copy(NodeName node, SniName name) {}

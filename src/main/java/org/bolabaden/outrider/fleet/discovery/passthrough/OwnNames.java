@@ -33,7 +33,7 @@ public final class OwnNames {
     private final boolean guardsByRouter;
     private final Map<SniName, NameClaim> claims = new TreeMap<>();
     private final Map<SniName, List<Endpoint>> containers = new HashMap<>();
-    private final Set<KeptRouter> kept = new LinkedHashSet<>();
+    private final Set<UnsharedTcpRouter> kept = new LinkedHashSet<>();
     private final Set<String> judgedHttp = new HashSet<>();
 
     /**
@@ -53,7 +53,8 @@ public final class OwnNames {
         config.tcp()
                 .routers()
                 .values()
-                .forEach(router -> faults.unclaimed(router).forEach(why -> kept.add(KeptRouter.of(router, why))));
+                .forEach(
+                        router -> faults.unclaimed(router).forEach(why -> kept.add(UnsharedTcpRouter.of(router, why))));
         // The entry point for visitors is judged first, so that a name which it passes through is not reported for the
         // other entry points.
         entryPoints.values().stream()
@@ -189,7 +190,7 @@ public final class OwnNames {
     }
 
     private void keep(List<Router> routers, String why) {
-        routers.forEach(router -> kept.add(KeptRouter.of(router, why)));
+        routers.forEach(router -> kept.add(UnsharedTcpRouter.of(router, why)));
     }
 
     Collection<NameClaim> claims() {
@@ -208,7 +209,7 @@ public final class OwnNames {
                 .findFirst();
     }
 
-    List<KeptRouter> kept() {
+    List<UnsharedTcpRouter> kept() {
         return List.copyOf(kept);
     }
 

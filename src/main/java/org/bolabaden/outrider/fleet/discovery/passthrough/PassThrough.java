@@ -29,7 +29,7 @@ public final class PassThrough implements AutoCloseable {
     private volatile PassthroughFile.Content stored;
     private volatile OptionalLong loaded = OptionalLong.empty();
     private volatile boolean purging;
-    private volatile List<KeptRouter> udp = List.of();
+    private volatile List<UnsharedTcpRouter> udp = List.of();
 
     // Only the poller's thread uses this field.
     private Optional<TraefikConfig> unasked = Optional.empty();
@@ -138,9 +138,9 @@ public final class PassThrough implements AutoCloseable {
         }
     }
 
-    private static List<KeptRouter> udpRouters(TraefikApi api) throws IOException {
+    private static List<UnsharedTcpRouter> udpRouters(TraefikApi api) throws IOException {
         return api.list("udp/routers").stream()
-                .map(router -> new KeptRouter(
+                .map(router -> new UnsharedTcpRouter(
                         router.path("name").asText(),
                         "UDP",
                         "it is a UDP router, and a datagram has no server name by which another node could pass it on"))

@@ -24,7 +24,7 @@ public record PassthroughFacts(
         PassthroughPortProbes.Results portTests,
         Set<Endpoint> down,
         Set<Endpoint> listening,
-        List<KeptRouter> udp) {
+        List<UnsharedTcpRouter> udp) {
 
     /** The facts of a node that has saved and tested nothing. */
     public static final PassthroughFacts NONE = new PassthroughFacts(

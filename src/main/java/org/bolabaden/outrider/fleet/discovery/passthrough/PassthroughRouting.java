@@ -145,7 +145,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns this node's routers that are not passed through. */
-    public List<KeptRouter> kept() {
+    public List<UnsharedTcpRouter> kept() {
         return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), facts.udp().stream())
                 .toList();
     }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -30,7 +30,11 @@ public record Relays(List<Relay> all, boolean reached, PassthroughPortProbes.Req
      * @param port that of the PROXY hop's listener
      */
     public static Relays of(
-            Holdings holdings, NodeName self, Map<NodeName, PassthroughPeers.Peer> nodes, int port, boolean reached) {
+            ElectionOutcome holdings,
+            NodeName self,
+            Map<NodeName, PassthroughPeers.Peer> nodes,
+            int port,
+            boolean reached) {
         PassthroughPeers.Peer own = nodes.get(self);
         if (own == null || own.edge().isEmpty()) {
             return NONE;
@@ -51,7 +55,7 @@ public record Relays(List<Relay> all, boolean reached, PassthroughPortProbes.Req
         return new Relays(all, reached, new PassthroughPortProbes.Request(own.settings(), own.quiet(), false));
     }
 
-    private static List<SniName> names(Holdings holdings) {
+    private static List<SniName> names(ElectionOutcome holdings) {
         return holdings.byPlace().entrySet().stream()
                 .filter(held -> held.getValue().copies().standsIn())
                 .flatMap(held -> SniName.of(held.getKey()).stream())

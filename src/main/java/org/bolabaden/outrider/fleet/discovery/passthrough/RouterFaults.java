@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -104,7 +104,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
     }
 
     private static boolean isDown(TraefikService service) {
-        List<KeyTree> states = service.definition().at("serverStatus").items();
+        List<TraefikConfigTree> states = service.definition().at("serverStatus").items();
         return service.servers().isEmpty()
                 || (!states.isEmpty()
                         && states.stream().allMatch(state -> state.text().equals("DOWN")));

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopObstacles;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
@@ -131,8 +131,8 @@ record RouteVariants(
     private Optional<String> unknown(NodeName node) {
         return offered(node)
                 .map(OfferedVariant::needs)
-                .filter(needs -> needs.level() == HopNeeds.Level.UNKNOWN)
-                .map(HopNeeds::cause);
+                .filter(needs -> needs.level() == HeaderHopRequirements.Level.UNKNOWN)
+                .map(HeaderHopRequirements::cause);
     }
 
     private Map<NodeName, URI> edges(List<NodeName> reached) {

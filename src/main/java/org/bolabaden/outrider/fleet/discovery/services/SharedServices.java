@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
-import org.bolabaden.outrider.fleet.discovery.hops.OwnHop;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
@@ -163,8 +163,8 @@ public record SharedServices(
                         NodeAuthorities.copy(settings),
                         hops.nodes().ofAll(),
                         targets,
-                        new OwnHop(hops).targets(),
-                        new OwnHop(hops).proven())),
+                        new LoopbackProxyHop(hops).targets(),
+                        new LoopbackProxyHop(hops).proven())),
                 closed,
                 hops.nodes().ofPeers(),
                 known.authorities(),

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.hops.OwnHop;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 
@@ -64,8 +64,8 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, OwnCo
         return own.variant(variant.scheme())
                 .filter(_ -> variant.above().isPresent() && !variant.edges().isEmpty())
                 .filter(offered -> variant.hopKind() != RouteVariant.HopKind.HEADERS
-                        || (offered.needs().level() == HopNeeds.Level.NOTHING
+                        || (offered.needs().level() == HeaderHopRequirements.Level.NOTHING
                                 && !offered.needs().excused()))
-                .flatMap(_ -> new OwnHop(hops).besideOwners(variant));
+                .flatMap(_ -> new LoopbackProxyHop(hops).besideOwners(variant));
     }
 }

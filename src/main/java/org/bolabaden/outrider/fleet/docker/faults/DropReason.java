@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.yaml.NearestName;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
 import org.bolabaden.outrider.fleet.docker.LabelKeys;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Why Traefik has made no router of a label. Traefik tells that in its log at most, so these rules repeat those of its Docker provider.
@@ -108,14 +108,14 @@ record DropReason(String kind, String why, String next) {
                         "Remove the label '" + label + "', or correct it by Traefik's reference of Docker labels."));
     }
 
-    private static KeyTree services(DeclaredRouter asked) {
+    private static TraefikConfigTree services(DeclaredRouter asked) {
         return LabelAdapter.tree(asked.container().labels()).at(asked.protocol().key(), "services");
     }
 
     /** Every container needs a port, even if its routers lead to another container's service. */
     private static Optional<DropReason> withoutPort(DeclaredRouter asked) {
         Container container = asked.container();
-        KeyTree services = services(asked);
+        TraefikConfigTree services = services(asked);
         List<String> names = services.keys().isEmpty() ? List.of(asked.name()) : services.keys();
         String port = container
                 .label("traefik.port")
@@ -132,8 +132,8 @@ record DropReason(String kind, String why, String next) {
                                 port)));
     }
 
-    private static boolean lacksPort(KeyTree service) {
-        KeyTree server = service.at("loadbalancer", "server");
+    private static boolean lacksPort(TraefikConfigTree service) {
+        TraefikConfigTree server = service.at("loadbalancer", "server");
         return service.beyond("loadbalancer").isEmpty()
                 && !server.at("port").exists()
                 && !server.at("url").exists();
@@ -186,9 +186,9 @@ record DropReason(String kind, String why, String next) {
     }
 
     private static List<Object> definition(Container container, DeclaredRouter asked) {
-        KeyTree section =
+        TraefikConfigTree section =
                 LabelAdapter.tree(container.labels()).at(asked.protocol().key());
-        KeyTree router = section.at("routers", asked.name());
+        TraefikConfigTree router = section.at("routers", asked.name());
         List<String> services = section.at("services").keys();
         Object service = services.isEmpty()
                 ? List.of(container.name(), container.label("com.docker.compose.project"))

@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.cause.VisitorStep;
 
 /**
  * Finds the routers that the labels of running containers ask for, and that Traefik's API does not list at all. A container whose health
@@ -86,7 +86,7 @@ public final class DroppedRouters {
                 .map(host -> new NameFault(
                         host,
                         new StepFault(
-                                VisitorStep.OWNER_ROUTER,
+                                RequestPathStep.OWNER_ROUTER,
                                 told.kind(),
                                 "a container that Traefik leaves out",
                                 "Traefik on " + self + " makes no router, because " + told.why(),

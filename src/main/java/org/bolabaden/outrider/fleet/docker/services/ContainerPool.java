@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 
 /**
  * The containers of all nodes that are one service: they have one name, one Compose project and one port. Pure.
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.holder.Holdings;
 record ContainerPool(List<Member> members, Instant since) {
     /** A container, and its node. */
     record Member(NodeName node, PublishedService offer) {
-        Optional<Holdings.Refused> refusal(Holdings holdings) {
+        Optional<ElectionOutcome.Refused> refusal(ElectionOutcome holdings) {
             return holdings.refusal(offer.place(), new CopyId(node, offer.application()));
         }
 

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * Adds to the registry the services that containers publish by {@code outrider.tcp} or {@code outrider.http}, except
- * those that {@link ContainerContest} refuses because their name or port is taken. Pure.
+ * those that {@link ContainerConflictResolver} refuses because their name or port is taken. Pure.
  *
  * @param self this node, as the registry calls it
  * @param ports the ports that are free on this node; HAProxy listens at no other
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 public record ContainerServices(
         Registry registry, NodeName self, Map<NodeName, Node> nodes, Set<Integer> ports, Set<String> stopping) {
     /** Returns the registry with the containers' services added; unchanged if there are none. */
-    public Registry with(ContainerContest contest) {
+    public Registry with(ContainerConflictResolver contest) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         StringBuilder mark = new StringBuilder();
         contest.served().forEach((name, pool) -> {
@@ -53,7 +53,7 @@ public record ContainerServices(
                 : registry.with(all, Integer.toHexString(mark.toString().hashCode()));
     }
 
-    private Service service(ServiceName name, ContainerPool pool, ContainerContest contest) {
+    private Service service(ServiceName name, ContainerPool pool, ContainerConflictResolver contest) {
         PublishedService first = pool.offer();
         List<Backend> backends = pool.inOrderOfTurns().stream()
                 .filter(member -> contest.admits(member) && isThere(member, pool))
@@ -79,7 +79,7 @@ public record ContainerServices(
     }
 
     /** A client may reach any copy that is not refused, so the port is public only if all of those say so. */
-    private static boolean isPublic(ContainerPool pool, ContainerContest contest) {
+    private static boolean isPublic(ContainerPool pool, ContainerConflictResolver contest) {
         List<ContainerPool.Member> admitted =
                 pool.members().stream().filter(contest::admits).toList();
         return !admitted.isEmpty()

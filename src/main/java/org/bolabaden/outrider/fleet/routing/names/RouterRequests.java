@@ -10,11 +10,11 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.KeyTree;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
 /**
  * Lists the names and ports that the routers of this node's Traefik ask for. Pure.
@@ -58,7 +58,8 @@ record RouterRequests(NodeName self, TraefikConfig traefik, EntryPoints visitors
         return Stream.concat(hosts, domains(router.definition().at("tls"), ports(router), router.shortName(), error));
     }
 
-    private Stream<WantedName> domains(KeyTree tls, Stream<Integer> ports, String asker, Optional<String> refusal) {
+    private Stream<WantedName> domains(
+            TraefikConfigTree tls, Stream<Integer> ports, String asker, Optional<String> refusal) {
         List<String> names = tls.at("domains").items().stream()
                 .flatMap(domain ->
                         Stream.concat(Stream.of(domain.at("main").text()), domain.at("sans").texts().stream()))

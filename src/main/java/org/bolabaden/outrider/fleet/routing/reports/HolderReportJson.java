@@ -14,10 +14,10 @@ import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.CopyNote;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.Holder;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -132,14 +132,14 @@ public record HolderReportJson(
 
     record NoteJson(String kind, PlaceJson place, CopyIdJson copy) implements SkippableRecord {
 
-        static NoteJson of(CopyNote note) {
+        static NoteJson of(LocalCopyInfo note) {
             return new NoteJson(note.kind().word(), PlaceJson.of(note.place()), CopyIdJson.of(note.id()));
         }
 
-        Stream<CopyNote> read() {
-            return LowerCaseEnum.of(CopyNote.Kind.values(), kind).stream()
+        Stream<LocalCopyInfo> read() {
+            return LowerCaseEnum.of(LocalCopyInfo.Kind.values(), kind).stream()
                     .filter(_ -> HostName.isValid(copy.node()))
-                    .flatMap(known -> place.read().map(at -> new CopyNote(known, at, copy.read())));
+                    .flatMap(known -> place.read().map(at -> new LocalCopyInfo(known, at, copy.read())));
         }
     }
 

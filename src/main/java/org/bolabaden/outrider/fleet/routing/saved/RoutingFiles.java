@@ -40,7 +40,8 @@ public final class RoutingFiles {
                 new StateWriter(events, "after a restart, the names of dead nodes would go back to them for a while");
         this.gone = new StateWriter(events, "after a restart, stopped and forgotten names would not be known");
         this.holders = new StateWriter(
-                events, "after a restart, clients could reach a standby copy in place of the active one, until another node answers");
+                events,
+                "after a restart, clients could reach a standby copy in place of the active one, until another node answers");
         this.writtenHolders = HoldersFile.read(stateDirectory, events);
         this.labels =
                 new StateWriter(events, "after a restart, Outrider's labels would not be known until Docker answers");

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.gone.Absence;
+import org.bolabaden.outrider.fleet.gone.AbsenceReason;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.OfferedName;
@@ -20,9 +20,9 @@ import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.Contender;
 import org.bolabaden.outrider.fleet.holder.Contenders;
 import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.CopyNote;
 import org.bolabaden.outrider.fleet.holder.HolderDecision;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
@@ -94,7 +94,7 @@ public record FleetContenders(
     }
 
     /** Returns the claim's application once for each Compose project that runs it on that node. */
-    private Stream<ApplicationId> applications(Claim claim, List<CopyNote> notes) {
+    private Stream<ApplicationId> applications(Claim claim, List<LocalCopyInfo> notes) {
         PortOrName place = claim.place();
         ApplicationId application = ApplicationId.of(claim);
         if (place.isPort()) {
@@ -104,7 +104,7 @@ public record FleetContenders(
         List<ApplicationId> running = docker.filter(_ -> node.equals(self))
                 .map(states -> states.running(place, application))
                 .orElseGet(() -> notes.stream()
-                        .filter(note -> note.kind() == CopyNote.Kind.RUNS
+                        .filter(note -> note.kind() == LocalCopyInfo.Kind.RUNS
                                 && note.place().equals(place)
                                 && note.id().node().equals(node))
                         .map(note -> note.id().application())
@@ -122,10 +122,11 @@ public record FleetContenders(
         Optional<Instant> ended =
                 stopped.or(() -> Optional.ofNullable(nodes.dead().get(node)));
         Optional<ContainerStates> own = node.equals(self) ? docker : Optional.empty();
-        boolean over = missing.filter(one -> one.absence() == Absence.REMOVED).isPresent()
-                || (ended.isPresent() && gone.hasForgotten(node, name))
-                || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
-                        .isPresent();
+        boolean over =
+                missing.filter(one -> one.absence() == AbsenceReason.REMOVED).isPresent()
+                        || (ended.isPresent() && gone.hasForgotten(node, name))
+                        || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
+                                .isPresent();
         Contender.Presence presence = stopped.isPresent() ? Contender.Presence.STOPPED : Contender.Presence.RUNS;
         return new Contender(
                 claim,

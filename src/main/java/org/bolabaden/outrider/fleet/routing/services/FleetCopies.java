@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.gone.FleetCopy;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
@@ -33,7 +33,7 @@ public final class FleetCopies {
     private final DiscoveredState state;
     private final HostOwners owners;
     private final LabelledServices labelled;
-    private final Holdings holdings;
+    private final ElectionOutcome holdings;
     private final Set<String> refused;
     private final Map<String, ServiceName> routes = new HashMap<>();
     private final Map<Integer, Service> ports = new HashMap<>();
@@ -44,7 +44,7 @@ public final class FleetCopies {
             HostOwners owners,
             LabelledServices labelled,
             List<PassthroughService> names,
-            Holdings holdings) {
+            ElectionOutcome holdings) {
         this.holdings = holdings;
         this.state = state;
         this.owners = owners;

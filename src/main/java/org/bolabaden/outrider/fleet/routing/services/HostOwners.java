@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
@@ -50,7 +50,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
             FleetClaims claims,
             NodeStates nodes,
             GoneLedger gone,
-            Holdings holdings,
+            ElectionOutcome holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
         Predicate<Claim> counts = claim -> claim.gone()
@@ -77,7 +77,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         return new HostOwners(claims.routes(), new Ownership(decided.served(), refused), guarded.waiting(claims.all()));
     }
 
-    private static Optional<Refusal> secondCopy(Claim claim, Holdings holdings, NodeStates nodes) {
+    private static Optional<Refusal> secondCopy(Claim claim, ElectionOutcome holdings, NodeStates nodes) {
         PortOrName place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new CopyId(nodes.present(claim.node()), ApplicationId.of(name)))

@@ -11,13 +11,13 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.services.NewPools;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.fleet.docker.services.ContainerContest;
+import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
-import org.bolabaden.outrider.fleet.docker.services.HostContests;
+import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
 import org.bolabaden.outrider.fleet.docker.services.TakenPort;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.fleet.routing.reports.Members;
  * @param known the containers, and the ports that HAProxy binds for them here
  * @param notReached the labels that give no working service on this node, with the reasons
  * @param contests the hosts for which Traefik's labels ask too
- * @param withoutPort see {@link ContainerContest#withoutPort}
+ * @param withoutPort see {@link ContainerConflictResolver#withoutPort}
  * @param taken the running containers that do not get their port on this node
  * @param names the names of these services
  * @param pools those of them that are pools without a label that says so
@@ -39,7 +39,7 @@ public record LabelledServices(
         Configuration files,
         KnownContainers known,
         List<NotReached> notReached,
-        HostContests contests,
+        HostLabelConflicts contests,
         Map<String, String> withoutPort,
         List<TakenPort> taken,
         Set<String> names,
@@ -50,9 +50,10 @@ public record LabelledServices(
             NodeName self,
             KnownContainers known,
             Ownership ownership,
-            Holdings holdings,
+            ElectionOutcome holdings,
             Set<String> stopping) {
-        ContainerContest contest = ContainerContest.of(files.registry(), known.services(), ownership, holdings);
+        ContainerConflictResolver contest =
+                ContainerConflictResolver.of(files.registry(), known.services(), ownership, holdings);
         Registry all = new ContainerServices(
                         files.registry(), self, Members.of(files).nodes(), known.ports(), stopping)
                 .with(contest);
@@ -60,7 +61,7 @@ public record LabelledServices(
                 all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
                 known,
                 Stream.concat(contest.refused().stream(), known.atTakenPorts()).toList(),
-                HostContests.of(contest.contested()),
+                HostLabelConflicts.of(contest.contested()),
                 contest.withoutPort(),
                 contest.takenPorts(known.ports()),
                 contest.names(),

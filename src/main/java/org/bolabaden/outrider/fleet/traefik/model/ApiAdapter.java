@@ -39,7 +39,7 @@ public final class ApiAdapter {
         Set<String> names = new HashSet<>();
         for (JsonNode router : lists.routers()) {
             names.add(router.path("name").asText());
-            Origin.of(new KeyTree(router))
+            Origin.of(new TraefikConfigTree(router))
                     .filter(origin -> !origins.add(origin))
                     .ifPresent(split::add);
         }
@@ -67,7 +67,7 @@ public final class ApiAdapter {
      * the other entry points, if there are any.
      */
     private record Origin(String name, String rule, String service) {
-        static Optional<Origin> of(KeyTree router) {
+        static Optional<Origin> of(TraefikConfigTree router) {
             String name = router.at("name").text();
             return router.at("entryPoints").texts().stream()
                     .filter(entryPoint -> name.startsWith(entryPoint + "-"))
@@ -83,8 +83,8 @@ public final class ApiAdapter {
     }
 
     private static <E extends Element> Map<String, E> named(
-            List<JsonNode> list, BiFunction<String, KeyTree, E> element) {
+            List<JsonNode> list, BiFunction<String, TraefikConfigTree, E> element) {
         return TraefikConfig.byName(
-                list.stream().map(one -> element.apply(one.path("name").asText(), new KeyTree(one))));
+                list.stream().map(one -> element.apply(one.path("name").asText(), new TraefikConfigTree(one))));
     }
 }

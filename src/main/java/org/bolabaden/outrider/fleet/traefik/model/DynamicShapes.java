@@ -30,7 +30,7 @@ public final class DynamicShapes {
 
     private DynamicShapes() {}
 
-    private static KeyTree table(String resource) {
+    private static TraefikConfigTree table(String resource) {
         try (InputStream in = Objects.requireNonNull(DynamicShapes.class.getResourceAsStream(resource), resource)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             return YamlTree.read(text);
@@ -39,7 +39,7 @@ public final class DynamicShapes {
         }
     }
 
-    private static Shape.Mapping mapping(KeyTree table, boolean mayBeEmpty) {
+    private static Shape.Mapping mapping(TraefikConfigTree table, boolean mayBeEmpty) {
         Map<String, Shape> keys = new LinkedHashMap<>();
         table.keys().forEach(written -> {
             Shape shape = shape(table.at(written), written.endsWith("?"));
@@ -61,7 +61,7 @@ public final class DynamicShapes {
         return TraefikVersion.parse(whole ? release : release + ".0").orElseThrow();
     }
 
-    private static Shape shape(KeyTree form, boolean mayBeEmpty) {
+    private static Shape shape(TraefikConfigTree form, boolean mayBeEmpty) {
         if (form.node().isObject()) {
             return form.node().has(ANY_NAME)
                     ? new Shape.Named(shape(form.at(ANY_NAME), false))

@@ -8,7 +8,7 @@ public sealed interface Element permits EntryPoint, Router, TraefikService, Midd
     String name();
 
     /** Every key of the definition. From the API it has status fields too, such as {@code usedBy}. */
-    KeyTree definition();
+    TraefikConfigTree definition();
 
     /** The keys of the definition that Outrider does not know, as paths such as {@code loadBalancer.newKey}. */
     List<String> unknownKeys();

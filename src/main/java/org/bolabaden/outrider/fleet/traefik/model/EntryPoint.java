@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** An address at which Traefik listens, and the defaults that it gives to the routers there. */
-public record EntryPoint(String name, KeyTree definition) implements Element {
+public record EntryPoint(String name, TraefikConfigTree definition) implements Element {
     /**
      * The proxies that Traefik trusts to report the client's address.
      *
@@ -19,7 +19,7 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
      * @param insecure true if Traefik trusts every sender
      */
     public record Trust(List<String> trustedIps, boolean insecure) {
-        private static Trust of(KeyTree settings) {
+        private static Trust of(TraefikConfigTree settings) {
             return new Trust(
                     settings.at("trustedIPs").texts(), settings.at("insecure").exists());
         }
@@ -96,7 +96,7 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
 
     /** The entry point or port to which all requests are redirected; empty if they are not. */
     public Optional<String> redirect() {
-        KeyTree target = definition.at("http", "redirections", "entryPoint");
+        TraefikConfigTree target = definition.at("http", "redirections", "entryPoint");
         return target.exists() ? Optional.of(target.at("to").text()) : Optional.empty();
     }
 
@@ -126,7 +126,7 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
     }
 
     /** Which encoded characters a path may have, by keys such as {@code allowEncodedSlash}. Missing if the release's defaults hold. */
-    public KeyTree encodedCharacters() {
+    public TraefikConfigTree encodedCharacters() {
         return definition.at("http", "encodedCharacters");
     }
 

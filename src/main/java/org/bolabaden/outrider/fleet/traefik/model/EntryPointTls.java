@@ -41,7 +41,7 @@ public record EntryPointTls(
     }
 
     private static EntryPointTls of(EntryPoint at, TraefikConfig config) {
-        KeyTree tls = at.definition().at("http", "tls");
+        TraefikConfigTree tls = at.definition().at("http", "tls");
         // A router that Traefik has disabled still gives its hosts their TLS options.
         List<Router> https = withTls(config.http(), at).toList();
         Map<String, String> hosts = optionsInForce(https, at);

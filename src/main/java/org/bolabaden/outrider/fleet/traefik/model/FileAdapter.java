@@ -63,17 +63,17 @@ public final class FileAdapter {
      *
      * @throws YamlEngineException if it is not valid
      */
-    public static KeyTree yaml(String text) {
+    public static TraefikConfigTree yaml(String text) {
         return YamlTree.read(text);
     }
 
     /** Parses TOML. */
-    public static KeyTree toml(String text) throws JsonProcessingException {
-        return new KeyTree(new TomlMapper().readTree(text));
+    public static TraefikConfigTree toml(String text) throws JsonProcessingException {
+        return new TraefikConfigTree(new TomlMapper().readTree(text));
     }
 
     /** Reads a tree with the sections {@code http}, {@code tcp} and {@code tls}. */
-    public static TraefikConfig of(KeyTree root, String provider) {
+    public static TraefikConfig of(TraefikConfigTree root, String provider) {
         return new TraefikConfig(
                 Map.of(),
                 routing(Protocol.HTTP, root, provider),
@@ -87,8 +87,8 @@ public final class FileAdapter {
                 Optional.empty());
     }
 
-    private static TraefikConfig.Routing routing(Protocol protocol, KeyTree root, String provider) {
-        KeyTree section = root.at(protocol.key());
+    private static TraefikConfig.Routing routing(Protocol protocol, TraefikConfigTree root, String provider) {
+        TraefikConfigTree section = root.at(protocol.key());
         return new TraefikConfig.Routing(
                 named(
                         section.at("routers"),
@@ -102,7 +102,7 @@ public final class FileAdapter {
     }
 
     private static <E extends Element> Map<String, E> named(
-            KeyTree all, String provider, BiFunction<String, KeyTree, E> element) {
+            TraefikConfigTree all, String provider, BiFunction<String, TraefikConfigTree, E> element) {
         return TraefikConfig.byName(
                 all.keys().stream().map(name -> element.apply(name + "@" + provider, all.at(name))));
     }
@@ -139,7 +139,7 @@ public final class FileAdapter {
         rules.forEach(rule -> routers.putObject(fileName + ":" + (routers.size() + 1))
                 .put("rule", rule)
                 .put("middlewares", UNSEEN));
-        TraefikConfig read = of(new KeyTree(root), PROVIDER);
+        TraefikConfig read = of(new TraefikConfigTree(root), PROVIDER);
         return new TraefikConfig(Map.of(), read.http(), read.tcp(), Map.of(), List.of(fileName), Optional.empty());
     }
 }

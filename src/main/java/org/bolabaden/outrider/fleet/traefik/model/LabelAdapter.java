@@ -20,18 +20,18 @@ public final class LabelAdapter {
     }
 
     /** The labels below {@code traefik.} as a tree. */
-    public static KeyTree tree(Map<String, String> labels) {
+    public static TraefikConfigTree tree(Map<String, String> labels) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         new TreeMap<>(labels).forEach((label, value) -> {
             String[] keys = label.split("\\.", MAX_KEYS);
             ObjectNode table = root;
             for (int at = 0; at < keys.length - 1; at++) {
-                table = new KeyTree(table).at(keys[at]).node() instanceof ObjectNode known
+                table = new TraefikConfigTree(table).at(keys[at]).node() instanceof ObjectNode known
                         ? known
                         : table.putObject(keys[at]);
             }
             table.put(keys[keys.length - 1], value);
         });
-        return new KeyTree(root).at("traefik");
+        return new TraefikConfigTree(root).at("traefik");
     }
 }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** A middleware of Traefik with its definition. */
-public record Middleware(Protocol protocol, String name, KeyTree definition) implements Element {
+public record Middleware(Protocol protocol, String name, TraefikConfigTree definition) implements Element {
     /** The type of a middleware or service whose definition was not found. */
     public static final String UNKNOWN = "unknown";
 
@@ -33,7 +33,7 @@ public record Middleware(Protocol protocol, String name, KeyTree definition) imp
 
     /** Stands for a middleware that is not defined, or for a chain that is nested too deep. */
     public static Middleware unknown(Protocol protocol, String name) {
-        return new Middleware(protocol, name, KeyTree.MISSING);
+        return new Middleware(protocol, name, TraefikConfigTree.MISSING);
     }
 
     /** The definition's only key in lower case, such as {@code basicauth}; {@code plugin} for any plugin; else {@link #UNKNOWN}. */
@@ -43,7 +43,7 @@ public record Middleware(Protocol protocol, String name, KeyTree definition) imp
     }
 
     /** The middleware's settings: the keys below its type, such as {@code sourceRange}. */
-    public KeyTree settings() {
+    public TraefikConfigTree settings() {
         return definition.at(type());
     }
 

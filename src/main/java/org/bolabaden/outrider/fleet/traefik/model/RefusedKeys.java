@@ -7,7 +7,7 @@ public final class RefusedKeys {
     private RefusedKeys() {}
 
     /** Returns the paths of the keys that no known Traefik has. Traefik ignores unknown keys at the top. */
-    public static Stream<String> unknown(KeyTree file) {
+    public static Stream<String> unknown(TraefikConfigTree file) {
         return DynamicShapes.FILE.keys().entrySet().stream()
                 .flatMap(section -> UnknownKeys.of(file.at(section.getKey()), section.getValue()).stream()
                         .map(path -> section.getKey() + "." + path))
@@ -15,14 +15,14 @@ public final class RefusedKeys {
     }
 
     /** Returns the paths of the sections that are written as an empty mapping. */
-    public static Stream<String> empty(KeyTree file) {
+    public static Stream<String> empty(TraefikConfigTree file) {
         return Stream.of("http", "tcp", "udp")
                 .flatMap(protocol ->
                         Stream.of("", ".routers", ".services", ".middlewares").map(protocol::concat))
                 .filter(path -> isEmpty(file.at(path.split("\\.", -1))));
     }
 
-    private static boolean isEmpty(KeyTree section) {
+    private static boolean isEmpty(TraefikConfigTree section) {
         return section.node().isObject() && section.node().isEmpty();
     }
 }

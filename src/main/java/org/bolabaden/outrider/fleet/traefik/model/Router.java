@@ -12,14 +12,16 @@ import org.bolabaden.outrider.support.observe.RuleRedactor;
  * @param shortName without the entry point that Traefik puts in front when it splits a router: {@code shop@docker}
  * @param rule in the syntax of Traefik 3; empty if it cannot be read or translated
  */
-public record Router(Protocol protocol, String name, String shortName, KeyTree definition, Optional<Rule> rule)
+public record Router(
+        Protocol protocol, String name, String shortName, TraefikConfigTree definition, Optional<Rule> rule)
         implements Element {
     private static final List<String> OWN_MIDDLEWARES = List.of(":retry", ":once", ":hop");
     private static final Pattern ABOUT_A_RULE = Pattern.compile("\\b(rule|matcher|regexp)\\b");
     private static final Pattern QUOTED_LOGIN = Pattern.compile("(?s)((?:Basic|Digest)User):.*");
 
     /** Parses the rule, in that syntax unless the router names its own. */
-    static Router of(Protocol protocol, String name, String shortName, KeyTree definition, Rule.Syntax usual) {
+    static Router of(
+            Protocol protocol, String name, String shortName, TraefikConfigTree definition, Rule.Syntax usual) {
         try {
             return new Router(protocol, name, shortName, definition, Optional.of(readRule(definition, usual)));
         } catch (RuleException unreadable) {
@@ -27,7 +29,7 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
         }
     }
 
-    private static Rule readRule(KeyTree definition, Rule.Syntax usual) {
+    private static Rule readRule(TraefikConfigTree definition, Rule.Syntax usual) {
         Rule.Syntax syntax =
                 switch (definition.at("ruleSyntax").text()) {
                     case "v2" -> Rule.Syntax.V2;
@@ -127,7 +129,7 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
     }
 
     /** Returns true if this or an earlier release of Outrider wrote the router, with or without an entry point before its name. */
-    public static boolean isOwn(String name, KeyTree definition) {
+    public static boolean isOwn(String name, TraefikConfigTree definition) {
         if (!name.endsWith("@" + FileAdapter.PROVIDER)) {
             return false;
         }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param name with its provider, or {@link #DEFAULT}
  */
-public record TlsOptions(String name, KeyTree definition) implements Element {
+public record TlsOptions(String name, TraefikConfigTree definition) implements Element {
     /** The options of routers that name none. Traefik has them without a provider. */
     public static final String DEFAULT = "default";
 

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A service of Traefik: a load balancer with servers, or a service that hands requests to other services. */
-public record TraefikService(Protocol protocol, String name, KeyTree definition) implements Element {
+public record TraefikService(Protocol protocol, String name, TraefikConfigTree definition) implements Element {
 
     /** Stands for a service that is not defined, refers to itself or is nested too deep. */
     public static TraefikService unknown(Protocol protocol, String name) {
-        return new TraefikService(protocol, name, KeyTree.MISSING);
+        return new TraefikService(protocol, name, TraefikConfigTree.MISSING);
     }
 
     /**
@@ -38,7 +38,7 @@ public record TraefikService(Protocol protocol, String name, KeyTree definition)
                         Stream.of("services", "mirrors")
                                 .flatMap(list -> kind.at(list).items().stream())
                                 .map(child -> child.at("name"))))
-                .map(KeyTree::text)
+                .map(TraefikConfigTree::text)
                 .filter(child -> !child.isEmpty())
                 .map(this::qualify)
                 .distinct()

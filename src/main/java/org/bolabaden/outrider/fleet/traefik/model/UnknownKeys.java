@@ -21,20 +21,20 @@ final class UnknownKeys {
      * Returns the unknown keys of an element of the dynamic configuration, whose section and kind are such as
      * {@code http} and {@code routers}.
      */
-    static List<String> of(KeyTree definition, String section, String kind) {
+    static List<String> of(TraefikConfigTree definition, String section, String kind) {
         Shape.Mapping kinds =
                 (Shape.Mapping) Objects.requireNonNull(DynamicShapes.FILE.keys().get(section));
         return of(definition, ((Shape.Named) Objects.requireNonNull(kinds.keys().get(kind))).each());
     }
 
-    static List<String> of(KeyTree definition, Shape shape) {
+    static List<String> of(TraefikConfigTree definition, Shape shape) {
         return below(definition, shape)
                 .filter(path -> !STATUS.contains(path.toLowerCase(Locale.ROOT)))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> below(KeyTree tree, Shape shape) {
+    private static Stream<String> below(TraefikConfigTree tree, Shape shape) {
         return switch (shape) {
             case Shape.Mapping mapping ->
                 tree.keys().stream()
@@ -49,7 +49,7 @@ final class UnknownKeys {
         };
     }
 
-    private static Stream<String> below(KeyTree tree, String key, Shape shape) {
+    private static Stream<String> below(TraefikConfigTree tree, String key, Shape shape) {
         return below(tree.at(key), shape).map(path -> key + "." + path);
     }
 }

@@ -22,11 +22,11 @@ final class YamlTree implements YamlComposer.Builder<JsonNode> {
      *
      * @throws YamlEngineException if it is not valid
      */
-    static KeyTree read(String text) {
+    static TraefikConfigTree read(String text) {
         return new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new YamlTree())
                 .document()
-                .map(KeyTree::new)
-                .orElse(KeyTree.MISSING);
+                .map(TraefikConfigTree::new)
+                .orElse(TraefikConfigTree.MISSING);
     }
 
     @Override

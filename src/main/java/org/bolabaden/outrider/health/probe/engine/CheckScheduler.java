@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.bolabaden.outrider.health.probe.EdgeCharge;
+import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReasons;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -105,7 +105,7 @@ final class CheckScheduler {
     }
 
     private void due(ScheduledCheck target, long now) {
-        Optional<EdgeCharge> charge = reports.charge(target);
+        Optional<CheckBudgetCharge> charge = reports.charge(target);
         if (charge.isPresent()) {
             edges.add(target, charge.get(), now);
             roster.schedule(target, now + RECONSIDERED_AFTER);

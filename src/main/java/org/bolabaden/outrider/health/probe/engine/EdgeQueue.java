@@ -10,7 +10,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.probe.EdgeCharge.Urgency;
+import org.bolabaden.outrider.health.probe.CheckBudgetCharge.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**

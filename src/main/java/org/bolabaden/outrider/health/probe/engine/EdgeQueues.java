@@ -4,14 +4,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.probe.EdgeCharge;
+import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
 
 /** Keeps an {@link EdgeQueue} for each edge that has checks waiting or under way. Confined to the loop's thread. */
 final class EdgeQueues {
     private final Map<EdgeBudget, EdgeQueue> queues = new HashMap<>();
 
     /** Queues a due check at its edge. */
-    void add(ScheduledCheck target, EdgeCharge charge, long now) {
+    void add(ScheduledCheck target, CheckBudgetCharge charge, long now) {
         EdgeQueue queue = queues.computeIfAbsent(charge.budget(), budget -> new EdgeQueue(budget, now));
         if (!queue.equals(target.edge)) {
             remove(target);

@@ -19,10 +19,10 @@ interface SystemCalls {
             return Optional.empty();
         }
         if (Build.IS_NATIVE) {
-            return Optional.of(new LinkedCalls());
+            return Optional.of(new NativeSystemCalls());
         }
         return SystemCalls.class.getModule().isNativeAccessEnabled()
-                ? Optional.of(new ForeignCalls())
+                ? Optional.of(new FfiSystemCalls())
                 : Optional.empty();
     }
 

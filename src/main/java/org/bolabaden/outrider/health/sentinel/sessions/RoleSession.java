@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.ReplicaInfo;
 import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
@@ -181,7 +181,7 @@ final class RoleSession {
     }
 
     private static Duration untilShared(Duration period) {
-        return Duration.ofMillis(Cadence.millisToNext(period));
+        return Duration.ofMillis(AlignedTicks.millisToNext(period));
     }
 
     /**

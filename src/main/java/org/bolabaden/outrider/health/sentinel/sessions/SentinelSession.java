@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEventParser;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.Cadence;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.redis.ConnectionError;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnection;
@@ -199,7 +199,7 @@ final class SentinelSession {
 
     /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
     private void awaitTick() {
-        ticker = dialer.vertx().setTimer(Cadence.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
+        ticker = dialer.vertx().setTimer(AlignedTicks.millisToNext(urgent.isEmpty() ? CALM : URGENT), fired -> {
             awaitTick();
             tick();
         });

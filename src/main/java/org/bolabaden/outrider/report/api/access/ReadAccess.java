@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.peers.proof.Seal;
+import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
 import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -114,7 +114,9 @@ public class ReadAccess {
                                 || path.startsWith("/api/v1/copies/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
-                        : path.equals(NodeReportJson.PATH) || path.startsWith(Seal.PATH) || path.equals(Seal.REGISTRY));
+                        : path.equals(NodeReportJson.PATH)
+                                || path.startsWith(EncryptedKeyExchange.PATH)
+                                || path.equals(EncryptedKeyExchange.REGISTRY));
     }
 
     private void accept(HttpServerRequest request, Runnable allowed) {

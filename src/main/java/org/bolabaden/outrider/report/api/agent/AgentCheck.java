@@ -26,14 +26,14 @@ public final class AgentCheck implements AutoCloseable {
 
     private final Vertx vertx;
     private final Stages stages;
-    private final EarlierDrains earlier;
+    private final PreUpgradeDrains earlier;
     private final NetServer server;
 
     private AgentCheck(Vertx vertx, Stages stages) {
         this.vertx = vertx;
         this.stages = stages;
-        this.earlier =
-                EarlierDrains.at(stages.settings().stateDir(), stages.drains().inForce());
+        this.earlier = PreUpgradeDrains.at(
+                stages.settings().stateDir(), stages.drains().inForce());
         this.server = vertx.createNetServer(
                         new NetServerOptions().setIdleTimeout(IDLE_SECONDS).setIdleTimeoutUnit(TimeUnit.SECONDS))
                 .connectHandler(this::asked);

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
+import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.NewestValid;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
@@ -98,8 +98,8 @@ public final class CertificatesJson {
 
     static List<OfNames> sets(
             Map<String, List<CertificateFacts>> byNode, List<CertificateOrderer.Order> orders, Instant now) {
-        Map<NameSet, CertificateFacts> newest =
-                NewestValid.of(byNode.values().stream().flatMap(List::stream).toList(), now);
+        Map<NameSet, CertificateFacts> newest = CertificateRanking.of(
+                byNode.values().stream().flatMap(List::stream).toList(), now);
         return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderer.Order::names))
                 .distinct()
                 .sorted()
@@ -132,7 +132,7 @@ public final class CertificatesJson {
                         one.fingerprint(),
                         one.notBefore(),
                         one.notAfter(),
-                        NewestValid.isValid(one, now),
+                        CertificateRanking.isValid(one, now),
                         one.origin().method().word(),
                         one.origin().node().value())),
                 holders,

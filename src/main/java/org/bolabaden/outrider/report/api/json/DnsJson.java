@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.DnsStatus;
-import org.bolabaden.outrider.apply.dns.SetPlan;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 
 /** This node's public DNS records as JSON. This is public API: change it only on purpose. */
@@ -91,7 +91,7 @@ public final class DnsJson {
     }
 
     private static RecordSet set(DnsStatus.OfSet set) {
-        SetPlan plan = set.plan();
+        RecordSetPlan plan = set.plan();
         return new RecordSet(
                 plan.key().name(),
                 plan.key().type().name(),

@@ -14,10 +14,10 @@ import org.bolabaden.outrider.report.frontdoor.NameLookups;
 import org.bolabaden.outrider.report.stages.JudgedState;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.verdict.Destination;
+import org.bolabaden.outrider.report.verdict.RequestPathTracer;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
 import org.bolabaden.outrider.report.verdict.StepResult;
-import org.bolabaden.outrider.report.verdict.VisitorSteps;
-import org.bolabaden.outrider.support.cause.VisitorStep;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param service the service that gets the requests; absent if the name has become none
  * @param curl the command that repeats this node's own request; absent unless that has got a bad answer
  */
-@RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, VisitorStep.class})
+@RegisterForReflection(targets = {NameJson.class, StepResult.class, StepResult.Result.class, RequestPathStep.class})
 public record NameJson(String name, Optional<String> service, List<StepResult> steps, Optional<String> curl) {
 
     private static final Duration LOOKUP = Duration.ofMillis(700);
@@ -69,7 +69,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         try {
             plan = ServiceLookup.find(asked, stages);
         } catch (NotFoundException noService) {
-            VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), typed, Optional.empty());
+            RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), typed, Optional.empty());
             if (!steps.isWanted()) {
                 throw noService;
             }
@@ -90,12 +90,12 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
 
     private static NameJson of(String host, Optional<Destination> to, JudgedState judged, Stages stages)
             throws InterruptedException {
-        VisitorSteps steps = new VisitorSteps(judged.state(), judged.overview(), host, to);
+        RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(
                 host, to.map(one -> one.service().name().value()), lookedUp(host, steps, stages), steps.curl());
     }
 
-    private static List<StepResult> lookedUp(String host, VisitorSteps steps, Stages stages)
+    private static List<StepResult> lookedUp(String host, RequestPathTracer steps, Stages stages)
             throws InterruptedException {
         if (!steps.hasFullName()) {
             return steps.all(List.of(), false);

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
@@ -53,7 +53,7 @@ public final class PageJson {
             StatusJson.RegistryStatus registry,
             StatusJson.HaproxyStatus haproxy,
             List<StatusJson.Output> outputs,
-            @JsonProperty("isolation") Optional<Isolation> isolation,
+            @JsonProperty("isolation") Optional<SuspectedPartition> isolation,
             List<String> nodes,
             List<Row> services,
             OverviewJson overview,
@@ -231,7 +231,7 @@ public final class PageJson {
             }
             NodeSettings settings = stages.settings();
             boolean secure =
-                    settings.traefik().httpsEntryPoint().isPresent() || CertificatePlaces.haproxyEndsTls(settings);
+                    settings.traefik().httpsEntryPoint().isPresent() || CertificatePaths.haproxyEndsTls(settings);
             return service.hosts().stream()
                     .filter(host -> service.section() == Section.HTTP
                             && !host.isWild()

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.distribution.DistributionStatus;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.health.verdicts.Isolation;
+import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Version;
@@ -47,7 +47,7 @@ public final class StatusJson {
             Counts services,
             Counts backends,
             Optional<Counts> peers,
-            @JsonProperty("isolation") Optional<Isolation> isolation,
+            @JsonProperty("isolation") Optional<SuspectedPartition> isolation,
             List<DrainsJson.Drain> drains,
             Optional<DnsJson.Summary> dns,
             Optional<String> discovery,

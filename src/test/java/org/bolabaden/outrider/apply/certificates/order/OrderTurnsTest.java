@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
@@ -114,7 +114,7 @@ class OrderTurnsTest {
 
         assertThat(authority.issues).hasSize(3);
         assertThat(fleet.served())
-                .containsExactly(NewestValid.of(
+                .containsExactly(CertificateRanking.of(
                                 authority.issues.stream()
                                         .map(Issue::certificate)
                                         .toList(),
@@ -281,7 +281,7 @@ class OrderTurnsTest {
     void manyNamesOfOneDomainAreOrderedFortyAWeek() {
         fleet.nodes.stream().skip(2).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 70)
-                .mapToObj(n -> new WantedSet(NameSet.of("app" + n + ".example.org"), false))
+                .mapToObj(n -> new RequiredCertificate(NameSet.of("app" + n + ".example.org"), false))
                 .toList();
 
         fleet.run(Duration.ofDays(6));
@@ -297,7 +297,7 @@ class OrderTurnsTest {
     void aPeerThatOffersNamesOfManyDomainsGetsAHundredAWeek() {
         fleet.nodes.stream().skip(1).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 120)
-                .mapToObj(n -> new WantedSet(NameSet.of("www.example" + n + ".org"), false))
+                .mapToObj(n -> new RequiredCertificate(NameSet.of("www.example" + n + ".org"), false))
                 .toList();
 
         fleet.run(Duration.ofHours(6));
@@ -310,7 +310,7 @@ class OrderTurnsTest {
     void ofMoreNamesThanABudgetEachIsIssuedOrNamesTheBudget(String pattern, String budget) {
         fleet.nodes.stream().skip(3).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 103)
-                .mapToObj(n -> new WantedSet(NameSet.of(pattern.formatted(n)), false))
+                .mapToObj(n -> new RequiredCertificate(NameSet.of(pattern.formatted(n)), false))
                 .toList();
 
         fleet.run(Duration.ofMinutes(10));
@@ -345,8 +345,8 @@ class OrderTurnsTest {
         SimulatedOrderer node = new OrderingFleet(1, Duration.ofDays(90), 1).nodes.getFirst();
         OrderPlanner book = node.book;
         Instant now = OrderingFleet.BEGIN;
-        List<WantedSet> wanted = IntStream.range(0, 45)
-                .mapToObj(number -> new WantedSet(NameSet.of("app" + number + ".example.org"), false))
+        List<RequiredCertificate> wanted = IntStream.range(0, 45)
+                .mapToObj(number -> new RequiredCertificate(NameSet.of("app" + number + ".example.org"), false))
                 .toList();
         node.see(wanted, List.of(), List.of(), now);
         book.claim(now);

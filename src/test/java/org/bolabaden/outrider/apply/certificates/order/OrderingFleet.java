@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -26,7 +26,7 @@ public final class OrderingFleet {
 
     final LetsEncryptModel authority;
     final List<SimulatedOrderer> nodes;
-    List<WantedSet> wanted = List.of(new WantedSet(SHOP, false));
+    List<RequiredCertificate> wanted = List.of(new RequiredCertificate(SHOP, false));
     Instant now = BEGIN;
     /** Runs each time that the clock has moved, before any node acts. */
     Runnable watcher = () -> {};
@@ -74,7 +74,7 @@ public final class OrderingFleet {
         while (!claiming.isEmpty()) {
             now = now.plus(SETTLING);
             hear();
-            Map<SimulatedOrderer, WantedSet> chosen = new LinkedHashMap<>();
+            Map<SimulatedOrderer, RequiredCertificate> chosen = new LinkedHashMap<>();
             claiming.forEach(node ->
                     node.book.claimed(node.time(now)).stream().findFirst().ifPresent(set -> chosen.put(node, set)));
             hear();

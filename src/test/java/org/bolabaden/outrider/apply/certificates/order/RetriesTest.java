@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -138,13 +138,14 @@ class RetriesTest {
     void manyFailingNamesHoldUpNoNewOne() {
         fleet.nodes.getLast().die();
         fleet.wanted = IntStream.range(0, 40)
-                .mapToObj(n -> new WantedSet(NameSet.of("old" + n + ".example.org"), false))
+                .mapToObj(n -> new RequiredCertificate(NameSet.of("old" + n + ".example.org"), false))
                 .toList();
         authority.problem = "connection";
         authority.failsValidation = names -> !names.equals(OrderingFleet.SHOP);
         fleet.run(Duration.ofMinutes(20));
 
-        fleet.wanted = Stream.concat(fleet.wanted.stream(), Stream.of(new WantedSet(OrderingFleet.SHOP, false)))
+        fleet.wanted = Stream.concat(
+                        fleet.wanted.stream(), Stream.of(new RequiredCertificate(OrderingFleet.SHOP, false)))
                 .toList();
         fleet.run(Duration.ofSeconds(10));
 

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.certificates.NewestValid;
+import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.acme.HttpAnswers;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
@@ -81,10 +81,10 @@ final class SimulatedOrderer {
     }
 
     void take(CertificateFacts certificate, Instant now) {
-        held.merge(certificate.names(), certificate, BinaryOperator.maxBy(NewestValid.at(time(now))));
+        held.merge(certificate.names(), certificate, BinaryOperator.maxBy(CertificateRanking.at(time(now))));
     }
 
-    void see(List<WantedSet> wanted, List<CertificateFacts> ofPeers, List<OrderReport> peers, Instant now) {
+    void see(List<RequiredCertificate> wanted, List<CertificateFacts> ofPeers, List<OrderReport> peers, Instant now) {
         if (!cannotFetch) {
             ofPeers.forEach(certificate -> take(certificate, now));
         }
@@ -96,7 +96,7 @@ final class SimulatedOrderer {
 
     /** Asks the authority for its time and its windows, before an order and every six hours. Returns true if it has answered. */
     boolean ask(Instant now) {
-        List<WantedSet> ready = book.ready(time(now));
+        List<RequiredCertificate> ready = book.ready(time(now));
         if (ready.isEmpty() && now.isBefore(nextQuestion)) {
             return false;
         }

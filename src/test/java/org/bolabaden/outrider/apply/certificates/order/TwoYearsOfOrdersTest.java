@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.certificates.order.wanted.WantedSet;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +29,8 @@ class TwoYearsOfOrdersTest {
         for (int seed = 1; seed <= Integer.getInteger("outrider.order-seeds", 1); seed++) {
             OrderingFleet fleet = new OrderingFleet(5, Duration.ofHours(hours), seed);
             fleet.wanted = List.of(
-                    new WantedSet(OrderingFleet.SHOP, false),
-                    new WantedSet(NameSet.of("example.net", "*.example.net"), true));
+                    new RequiredCertificate(OrderingFleet.SHOP, false),
+                    new RequiredCertificate(NameSet.of("example.net", "*.example.net"), true));
             List<String> expired = new ArrayList<>();
             fleet.run(Duration.ofHours(1));
             fleet.watcher = () -> expired.addAll(expired(fleet));

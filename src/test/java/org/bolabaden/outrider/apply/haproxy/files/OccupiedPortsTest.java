@@ -16,9 +16,9 @@ import org.bolabaden.outrider.apply.render.model.CheckModel;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.KeptModel;
 import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.PoolModel;
+import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 import org.bolabaden.outrider.apply.render.model.RoutersModel;
 import org.bolabaden.outrider.apply.render.model.RuleForm;
 import org.bolabaden.outrider.apply.render.model.ServiceModel;
@@ -115,7 +115,7 @@ class OccupiedPortsTest {
                 List.of(),
                 "",
                 new Ipv6Model(false, Set.of()),
-                KeptModel.NOTHING,
+                PreservedConfigModel.NOTHING,
                 List.of(),
                 false,
                 List.of(),

@@ -136,7 +136,7 @@ class ExclusiveSwitchPropertyTest {
         return ServerDiff.difference(
                 DesiredState.of(plan, binding, actual, actual::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
                 actual,
-                new ObservedLimits(
+                new CommandConstraints(
                         Set.of(),
                         ref -> true,
                         server -> false,

@@ -102,7 +102,7 @@ class LastServerGuardPropertyTest {
                             DesiredState.of(
                                     plan, binding, now, now::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
                             now,
-                            new ObservedLimits(
+                            new CommandConstraints(
                                     Set.of(),
                                     ref -> sure,
                                     server -> false,

@@ -50,7 +50,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found, @ForAll boolean fixed) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), fixed ? Set.of(POOL) : Set.of());
-        ObservedLimits quirks = new ObservedLimits(
+        CommandConstraints quirks = new CommandConstraints(
                 fixed ? Set.of(POOL) : Set.of(),
                 ref -> true,
                 server -> false,
@@ -74,7 +74,7 @@ class ServerDiffPropertyTest {
             @ForAll("wishes") List<Wish> wishes, @ForAll("found") List<Found> found) {
         Plan plan = plan(wishes);
         HaproxyModel model = new HaproxyModel(actual(found), Set.of());
-        ObservedLimits quirks = new ObservedLimits(
+        CommandConstraints quirks = new CommandConstraints(
                 Set.of(),
                 ref -> true,
                 server -> false,
@@ -100,7 +100,7 @@ class ServerDiffPropertyTest {
         List<Command> commands = difference(
                 plan,
                 model.state(),
-                new ObservedLimits(
+                new CommandConstraints(
                         Set.of(),
                         ref -> true,
                         server -> false,
@@ -124,7 +124,7 @@ class ServerDiffPropertyTest {
         difference(
                         plan,
                         model.state(),
-                        new ObservedLimits(
+                        new CommandConstraints(
                                 Set.of(),
                                 ref -> true,
                                 server -> false,
@@ -174,7 +174,7 @@ class ServerDiffPropertyTest {
                 .ofSize(SERVERS);
     }
 
-    private static List<Command> difference(Plan plan, ActualState actual, ObservedLimits quirks) {
+    private static List<Command> difference(Plan plan, ActualState actual, CommandConstraints quirks) {
         List<Service> services = plan.services().values().stream()
                 .map(service -> service.service())
                 .toList();

@@ -38,7 +38,7 @@ class ServerDiffTest {
     private static final int UNCHECKED = 0;
 
     private final Map<ServerRef, ServerState> actual = new LinkedHashMap<>();
-    private ObservedLimits quirks = new ObservedLimits(
+    private CommandConstraints quirks = new CommandConstraints(
             Set.of(), ref -> true, server -> false, new OwnServerChanges(false), ref -> false, ref -> false, Set.of());
 
     private ServerDiffTest found(ServerRef ref, Admin admin, int weight, int operational, int checkBits) {
@@ -162,7 +162,7 @@ class ServerDiffTest {
     void aWeightIsOursToChangeUntilAnOperatorOrAnAgentGivesAnother() {
         OwnServerChanges touched = new OwnServerChanges(false);
         touched.accepted(new Command.SetWeight(BY_HAND, new Weight(1)));
-        quirks = new ObservedLimits(
+        quirks = new CommandConstraints(
                 Set.of(), ref -> true, server -> false, touched, ref -> false, ref -> false, Set.of());
         DesiredState.Pool pool =
                 new DesiredState.Pool(List.of(server(BY_HAND, Admin.READY, 50)), List.of(), false, true);
@@ -207,7 +207,7 @@ class ServerDiffTest {
 
     @Test
     void aStaticAlgorithmTakesTheWholeWeightOrNone() {
-        quirks = new ObservedLimits(
+        quirks = new CommandConstraints(
                 Set.of("pool"),
                 ref -> true,
                 server -> false,
@@ -250,7 +250,7 @@ class ServerDiffTest {
         found(A, Admin.READY, 100, DOWN, CHECKED);
         assertThat(lines(server(A, Admin.READY, 100, Optional.of(HOST), true))).isEmpty();
 
-        quirks = new ObservedLimits(
+        quirks = new CommandConstraints(
                 Set.of(),
                 ref -> !ref.equals(A),
                 server -> false,

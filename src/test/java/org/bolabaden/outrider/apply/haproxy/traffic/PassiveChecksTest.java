@@ -25,7 +25,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.apply.haproxy.sync.SharedReading;
+import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -129,7 +129,7 @@ class PassiveChecksTest {
     @EnumSource
     void ofManyServersOnlyThoseWithTrafficAreReadAgain(HaproxyVersion version) throws Exception {
         EchoServer echo = opened(new EchoServer("echo"));
-        String[] quiet = IntStream.rangeClosed(0, SharedReading.FEW_SERVERS)
+        String[] quiet = IntStream.rangeClosed(0, SharedHaproxyPoll.FEW_SERVERS)
                 .mapToObj(number -> "server s" + number + " 127.0.0.1:1")
                 .toArray(String[]::new);
         haproxy = opened(HaproxyProcess.of(version)
@@ -151,9 +151,9 @@ class PassiveChecksTest {
         assertThat(reader.read(servers).get(WEB + "/echo").sessionsTotal()).isOne();
         assertThat(reader.read(servers).get("quiet/s0")).isSameAs(first);
 
-        SharedReading shared = new SharedReading(() -> {});
+        SharedHaproxyPoll shared = new SharedHaproxyPoll(() -> {});
         shared.order(0);
-        SharedReading.Order order = shared.dueBy(0).orElseThrow();
+        SharedHaproxyPoll.Order order = shared.dueBy(0).orElseThrow();
         Awaitility.await().untilAsserted(() -> assertThat(reader.readFor(order)).isEqualTo(counters()));
         assertThat(ActualState.of(shared.collect().orElseThrow().tables()).servers())
                 .hasSize(servers.size());

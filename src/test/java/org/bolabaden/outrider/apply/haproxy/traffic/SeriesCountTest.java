@@ -24,10 +24,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
-import org.bolabaden.outrider.health.verdicts.ExtraChecks;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.plan.Proxies;
@@ -80,7 +80,7 @@ class SeriesCountTest {
                 change -> {},
                 new NobodyElsewhere(),
                 CheckPacing.CLOSE,
-                ExtraChecks.NONE);
+                OnDemandChecks.NONE);
         board.replace(plan.services().values().stream()
                 .flatMap(service -> service.servers().stream().map(ServerPlan::backend))
                 .toList());

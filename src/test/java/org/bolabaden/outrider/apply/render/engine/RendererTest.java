@@ -14,8 +14,8 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.model.HaproxyModel;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.Ipv6Model;
-import org.bolabaden.outrider.apply.render.model.KeptModel;
 import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
+import org.bolabaden.outrider.apply.render.model.PreservedConfigModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.model.TraefikModel;
@@ -43,7 +43,7 @@ class RendererTest {
                     List.of(),
                     "",
                     new Ipv6Model(false, Set.of()),
-                    KeptModel.NOTHING,
+                    PreservedConfigModel.NOTHING,
                     List.of(),
                     false,
                     List.of(),

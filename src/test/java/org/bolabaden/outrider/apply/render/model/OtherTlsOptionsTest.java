@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.FleetMarks;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -36,7 +36,7 @@ class OtherTlsOptionsTest {
                     List.of(),
                     "",
                     EntryPoints.UNKNOWN,
-                    FleetMarks.NONE),
+                    HopSecrets.NONE),
             PlannedRouting.NONE);
     private static final NodeSettings.Traefik INHERITING = new NodeSettings.Traefik(
             Optional.of("websecure"),

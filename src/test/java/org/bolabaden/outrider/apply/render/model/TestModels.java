@@ -44,7 +44,7 @@ public final class TestModels {
                         List.of(),
                         "",
                         new Ipv6Model(false, Set.of()),
-                        KeptModel.NOTHING,
+                        PreservedConfigModel.NOTHING,
                         List.of(),
                         false,
                         List.of(),

@@ -98,10 +98,10 @@ class ClosedFilesTest {
     @Test
     void aNewFileFromAReleaseThatNamesNoReadersIsClosedToOtherUsers() throws IOException {
         alder.note();
-        EditionFiles sent = EditionText.read(alder.replica().text());
+        RegistryVersionFiles sent = RegistryVersionCodec.read(alder.replica().text());
 
-        birch.accept(EditionText.write(
-                new EditionFiles(sent.edition(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
+        birch.accept(RegistryVersionCodec.write(
+                new RegistryVersionFiles(sent.edition(), sent.lineage(), sent.source(), sent.contents(), Map.of())));
         birch.replica().finish(birch.settings());
 
         assertThat(mode(birch, INCLUDE)).isEqualTo("rw-r-----");

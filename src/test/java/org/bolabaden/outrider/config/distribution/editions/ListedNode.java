@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.distribution.editions.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.Edition;
 import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.ChangeGuard;
 import org.bolabaden.outrider.config.registry.running.HeldChange;
@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * A node with real files, and with the product's stages for the registry, the editions and the membership. Calls between two such nodes
  * stand in for HTTP, and {@link #round} for the threads.
  */
-final class ListedNode implements EditionPeers {
+final class ListedNode implements ReplicationPeers {
     final NodeName name;
     final List<Event> events = new ArrayList<>();
     final ConfigurationDirectory files;
@@ -59,7 +59,7 @@ final class ListedNode implements EditionPeers {
     private Peers peers;
     private Membership membership;
     private RegistryStage registry;
-    private EditionStage editions;
+    private RegistryReplicationStage editions;
 
     ListedNode(ListedFleet fleet, Path directory, String name, String address, String services) throws IOException {
         this.fleet = fleet;
@@ -83,10 +83,10 @@ final class ListedNode implements EditionPeers {
                     new Membership.Inputs(() -> peers, () -> Set.of(address), Runnable::run, () -> {}),
                     events::add,
                     fleet::now);
-            Replica replica = new Replica(files, state);
+            RegistryReplica replica = new RegistryReplica(files, state);
             ChangeGuard guard = earlier || fleet.has(Planted.NOTHING_IS_HELD)
                     ? ChangeGuard.NONE
-                    : new FleetGuard(replica, () -> true, membership::known);
+                    : new HarmfulEditGuard(replica, () -> true, membership::known);
             registry = new RegistryStage(
                     files,
                     new RegistryHistory(files, state, events::add),
@@ -94,7 +94,7 @@ final class ListedNode implements EditionPeers {
                     events::add,
                     new RegistryStage.Start(settings, Optional.empty(), false, guard),
                     Runnable::run);
-            editions = new EditionStage(
+            editions = new RegistryReplicationStage(
                     files, replica, registry, () -> true, this, write -> reload(write.getAsBoolean()), events::add);
             running = true;
             configure(registry.running());
@@ -186,8 +186,8 @@ final class ListedNode implements EditionPeers {
     }
 
     @Override
-    public Map<NodeName, Edition> editions() {
-        Map<NodeName, Edition> all = new TreeMap<>(membership.editions());
+    public Map<NodeName, RegistryVersion> editions() {
+        Map<NodeName, RegistryVersion> all = new TreeMap<>(membership.editions());
         if (earlier || fleet.has(Planted.ONLY_POLLED_PEERS_ARE_HEARD)) {
             all.keySet().removeAll(membership.fetchable().keySet());
         }
@@ -219,9 +219,11 @@ final class ListedNode implements EditionPeers {
     }
 
     private String offered() throws IOException {
-        EditionFiles own = EditionText.read(editions.textForPeer());
-        Lineage lineage = earlier ? new Lineage(own.lineage().ancestors(), Optional.empty(), false) : own.lineage();
-        return EditionText.write(new EditionFiles(own.edition(), lineage, own.source(), own.contents(), own.readers()));
+        RegistryVersionFiles own = RegistryVersionCodec.read(editions.textForPeer());
+        VersionAncestry lineage =
+                earlier ? new VersionAncestry(own.lineage().ancestors(), Optional.empty(), false) : own.lineage();
+        return RegistryVersionCodec.write(
+                new RegistryVersionFiles(own.edition(), lineage, own.source(), own.contents(), own.readers()));
     }
 
     Registry inForce() {

@@ -20,7 +20,7 @@ final class ReplicaNode {
     final Path etc;
     private final Path state;
     private final ConfigurationDirectory files;
-    private Replica replica;
+    private RegistryReplica replica;
 
     ReplicaNode(Path directory, String services) throws IOException {
         etc = Files.createDirectories(directory.resolve("etc"));
@@ -37,10 +37,10 @@ final class ReplicaNode {
     }
 
     void restart() {
-        replica = new Replica(files, state);
+        replica = new RegistryReplica(files, state);
     }
 
-    Replica replica() {
+    RegistryReplica replica() {
         return replica;
     }
 
@@ -68,7 +68,7 @@ final class ReplicaNode {
     }
 
     void accept(String text) throws IOException {
-        Optional<Replica.Offer> offer = replica.tryOut(text, settings());
+        Optional<RegistryReplica.Offer> offer = replica.tryOut(text, settings());
         if (offer.isPresent()) {
             replica.accept(offer.get());
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DeadNodesTest {
     private static final NodeName FAR = new NodeName("far");
     private static final Instant HEARD = Instant.EPOCH;
-    private static final NodeContact SILENT = new NodeContact(Set.of(), Map.of(FAR, HEARD));
+    private static final PeerReachability SILENT = new PeerReachability(Set.of(), Map.of(FAR, HEARD));
 
     private final RunningEdgeWatcher running = new RunningEdgeWatcher();
     private final PlainPort edge = new PlainPort();
@@ -51,7 +51,7 @@ class DeadNodesTest {
         await().until(() -> changes.get() == 1);
         assertThat(dead.all()).isEqualTo(Map.of(FAR, HEARD));
 
-        dead.follow(new NodeContact(Set.of(FAR), Map.of()), targets(false));
+        dead.follow(new PeerReachability(Set.of(FAR), Map.of()), targets(false));
         assertThat(dead.all()).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class DeadNodesTest {
         edge.open();
         DeadNodes dead = knowing(Map.of(FAR, HEARD));
 
-        dead.follow(NodeContact.UNKNOWN, targets(false));
+        dead.follow(PeerReachability.UNKNOWN, targets(false));
         assertThat(dead.all()).containsKey(FAR);
 
         dead.follow(SILENT, targets(false));

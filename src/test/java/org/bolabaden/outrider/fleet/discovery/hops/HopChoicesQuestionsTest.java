@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
@@ -149,8 +149,8 @@ class HopChoicesQuestionsTest {
     @Test
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
         Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints = Map.of(EdgeScheme.HTTP, entryPoint(NODES));
-        OfferedRoute blog =
-                route("blog.example.org").with(EdgeScheme.HTTP, new OfferedVariant(9, 9, "", HopNeeds.NONE));
+        OfferedRoute blog = route("blog.example.org")
+                .with(EdgeScheme.HTTP, new OfferedVariant(9, 9, "", HeaderHopRequirements.NONE));
         fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP, blog);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));
 

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HopChoicesTest {
     private static final String SHOP = "shop.example.org";
     private static final String NODES = "10.8.0.0/24";
-    private static final HopNeeds PLUGIN = HopNeeds.of(HopNeeds.Level.ADDRESS, "bans@file is a plugin", false);
+    private static final HeaderHopRequirements PLUGIN =
+            HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "bans@file is a plugin", false);
 
     @TempDir
     Path directory;
@@ -159,7 +160,12 @@ class HopChoicesTest {
 
     @Test
     void aLoginThatReadsTheHeaderIsNotServedThroughAMasqueradeNorByANodeThatBelievesMoreProxies() throws Exception {
-        has(2, Offers.needing(route(SHOP), HopNeeds.of(HopNeeds.Level.FORWARDED, "sso@file reads the header", false)));
+        has(
+                2,
+                Offers.needing(
+                        route(SHOP),
+                        HeaderHopRequirements.of(
+                                HeaderHopRequirements.Level.FORWARDED, "sso@file reads the header", false)));
         proven(2, true, false, false);
         isRefused("masquerades", "never trust the gateway");
 
@@ -177,7 +183,7 @@ class HopChoicesTest {
 
     @Test
     void aGuardOfTheOwnersEntryPointHasToStandAtThisNodeToo() throws Exception {
-        has(2, Offers.needing(route(SHOP), HopNeeds.repeating("ab12", "bans@file is a plugin")));
+        has(2, Offers.needing(route(SHOP), HeaderHopRequirements.repeating("ab12", "bans@file is a plugin")));
         isRefused("does not have the same");
 
         offers.put(
@@ -191,7 +197,7 @@ class HopChoicesTest {
 
     @Test
     void aHostThatDiffersAtAnInternalEntryPointIsNotSentThere() throws Exception {
-        has(2, Offers.needing(route(SHOP), HopNeeds.NONE.withExactEntryPoint(true)));
+        has(2, Offers.needing(route(SHOP), HeaderHopRequirements.NONE.withExactEntryPoint(true)));
         proven(2, false, false, false);
         isRefused("does not lead to the entry point websecure");
 

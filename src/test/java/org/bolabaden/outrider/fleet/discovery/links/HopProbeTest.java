@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.HopRouters;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
@@ -38,7 +38,7 @@ class HopProbeTest {
                     "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of());
             StartedFiles.WRITER.keep(
                     RouterFile.rendered(List.of(template)),
-                    new HopRouters(List.of(routersAt), List.of(nodeAddress), Optional.empty()));
+                    new LinkTestRouters(List.of(routersAt), List.of(nodeAddress), Optional.empty()));
             traefik.write("later.yaml", "http: {routers: {later: {rule: 'Path(`/`)', service: noop@internal}}}");
             traefik.awaitRouter("later");
             return test(traefik.port("web"));

@@ -36,10 +36,11 @@ class MissedRoutesTest {
     @Test
     void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
         String rule = "Host(`a.org`)";
-        OfferedRoute released =
-                Offers.needing(Offers.route("a.org", rule, "websecure-app", 80, at(0)), HopNeeds.unjudged(List.of()));
+        OfferedRoute released = Offers.needing(
+                Offers.route("a.org", rule, "websecure-app", 80, at(0)), HeaderHopRequirements.unjudged(List.of()));
         OfferedRoute judged = Offers.needing(
-                Offers.route("a.org", rule, "app", 80, at(1)), HopNeeds.of(HopNeeds.Level.ADDRESS, "a plugin", false));
+                Offers.route("a.org", rule, "app", 80, at(1)),
+                HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false));
 
         assertThat(MissedRoutes.NONE
                         .after(List.of(released), List.of(judged), DOCKER, new StoppedClaims(Set.of(), at(1)))

@@ -30,7 +30,8 @@ class OfferLimitsTest {
     @ValueSource(strings = {"two\nlines", "a\ttab", "caf\u00e9"})
     void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
         assertThat(OfferLimits.canBe(label(name, WHOLE, 10))).isFalse();
-        assertThat(OfferLimits.canBe(PAGES.with(EdgeScheme.HTTPS, new OfferedVariant(10, 10, name, HopNeeds.NONE))))
+        assertThat(OfferLimits.canBe(
+                        PAGES.with(EdgeScheme.HTTPS, new OfferedVariant(10, 10, name, HeaderHopRequirements.NONE))))
                 .isFalse();
     }
 

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
@@ -57,7 +57,7 @@ public final class Offers {
                 RouteGuard.NONE,
                 false,
                 false,
-                Map.of(EdgeScheme.HTTPS, new OfferedVariant(priority, priority, "", HopNeeds.NONE)),
+                Map.of(EdgeScheme.HTTPS, new OfferedVariant(priority, priority, "", HeaderHopRequirements.NONE)),
                 since,
                 Optional.empty());
     }
@@ -75,16 +75,16 @@ public final class Offers {
         return route.variant(route.mainScheme()).orElseThrow().priority();
     }
 
-    public static HopNeeds needs(OfferedRoute route) {
+    public static HeaderHopRequirements needs(OfferedRoute route) {
         return route.variant(route.mainScheme()).orElseThrow().needs();
     }
 
     /** Returns the route with an allow list of these addresses. */
     public static OfferedRoute allowing(OfferedRoute route, String... addresses) {
-        return needing(route, HopNeeds.NONE.allowing(List.of(addresses)));
+        return needing(route, HeaderHopRequirements.NONE.allowing(List.of(addresses)));
     }
 
-    public static OfferedRoute needing(OfferedRoute route, HopNeeds needs) {
+    public static OfferedRoute needing(OfferedRoute route, HeaderHopRequirements needs) {
         return route.with(EdgeScheme.HTTPS, new OfferedVariant(priority(route), priority(route), "", needs));
     }
 
@@ -161,7 +161,7 @@ public final class Offers {
             NodeStates nodes,
             Instant now) {
         FleetClaims claims = FleetClaims.of(offers, containers);
-        return HostOwners.of(files, offers, claims, nodes, GoneLedger.EMPTY, Holdings.NONE, now);
+        return HostOwners.of(files, offers, claims, nodes, GoneLedger.EMPTY, ElectionOutcome.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */

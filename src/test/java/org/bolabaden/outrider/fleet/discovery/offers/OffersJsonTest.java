@@ -29,8 +29,14 @@ class OffersJsonTest {
 
     @Test
     void needsAndFactsAreReadAsTheyWereWritten() {
-        HopNeeds needs = new HopNeeds(
-                HopNeeds.Level.FORWARDED, List.of("10.8.0.0/24"), List.of("ab12"), true, "why", true, false);
+        HeaderHopRequirements needs = new HeaderHopRequirements(
+                HeaderHopRequirements.Level.FORWARDED,
+                List.of("10.8.0.0/24"),
+                List.of("ab12"),
+                true,
+                "why",
+                true,
+                false);
         NodeOffers offers = Offers.keeping(
                 Offers.telling(
                         at("10.8.0.1", Offers.needing(route("shop.example.org"), needs)),
@@ -45,13 +51,13 @@ class OffersJsonTest {
 
     @Test
     void aReleaseThatPassesEverythingOnByHeadersIsNotToldOfRoutesThatNeedTheAddress() {
-        HopNeeds plugin = HopNeeds.of(HopNeeds.Level.ADDRESS, "a plugin", false);
+        HeaderHopRequirements plugin = HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, "a plugin", false);
         ObjectNode told = written(at(
                 "10.8.0.1",
                 route("open.example.org"),
                 Offers.needing(route("guarded.example.org"), plugin),
-                Offers.needing(route("repeated.example.org"), HopNeeds.repeating("ab12", "a plugin")),
-                Offers.needing(route("excused.example.org"), plugin.after(HopNeeds.unjudged(List.of())))));
+                Offers.needing(route("repeated.example.org"), HeaderHopRequirements.repeating("ab12", "a plugin")),
+                Offers.needing(route("excused.example.org"), plugin.after(HeaderHopRequirements.unjudged(List.of())))));
 
         assertThat(told.path("routes").findValuesAsText("host"))
                 .containsExactly("open.example.org", "excused.example.org");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.junit.jupiter.api.Test;
@@ -45,14 +45,14 @@ class EntryPointRoutersTest {
     void aGuardedPatternForOtherHostsDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("other", "Host(`*.example.net`)", BANNING + "priority: 99");
 
-        assertThat(variant().needs()).isEqualTo(HopNeeds.NONE);
+        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
     void aGuardedRouterThatTraefikDoesNotServeDoesNotCount() {
         traefik.secure("app", HOST, "service: app").secure("admin", ADMIN, BANNING + "status: disabled");
 
-        assertThat(variant().needs()).isEqualTo(HopNeeds.NONE);
+        assertThat(variant().needs()).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
@@ -74,7 +74,7 @@ class HeaderHopPolicyTest {
     }
 
     /** Of the route of the router {@code app}. */
-    private HopNeeds needs(String... routers) {
+    private HeaderHopRequirements needs(String... routers) {
         return judge(routers).offered().stream()
                 .filter(route -> route.router().equals("app@docker"))
                 .map(Offers::needs)
@@ -82,13 +82,13 @@ class HeaderHopPolicyTest {
                 .orElseThrow();
     }
 
-    private HopNeeds behind(String middlewares) {
+    private HeaderHopRequirements behind(String middlewares) {
         return needs(router("app", HOST, "service: app, middlewares: [" + middlewares + "]"));
     }
 
     @Test
     void whatNeverLooksAtAnAddressNeedsNothing() {
-        assertThat(behind("basic, zip, limit")).isEqualTo(HopNeeds.NONE);
+        assertThat(behind("basic, zip, limit")).isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class HeaderHopPolicyTest {
                 "nodes, private | true  | not one list"
             })
     void whatMayJudgeByAddressNeedsTheVisitorsOwnAndIsNamed(String middlewares, boolean certain, String cause) {
-        HopNeeds needs = behind(middlewares);
+        HeaderHopRequirements needs = behind(middlewares);
 
         assertThat(needs.ownerOnly()).isTrue();
         assertThat(needs.certain()).isEqualTo(certain);
@@ -117,7 +117,7 @@ class HeaderHopPolicyTest {
 
     @Test
     void oneListThatLetsTheNodesInIsAppliedByTheFirstNodeWhereverItStands() {
-        HopNeeds repeated = HopNeeds.NONE.allowing(List.of("10.8.0.0/24"));
+        HeaderHopRequirements repeated = HeaderHopRequirements.NONE.allowing(List.of("10.8.0.0/24"));
 
         assertThat(behind("nodes")).isEqualTo(repeated);
         assertThat(needs(router("app", HOST, "service: listed"))).isEqualTo(repeated);
@@ -150,7 +150,7 @@ class HeaderHopPolicyTest {
     void aLoginThatIsToldTheVisitorsAddressNeedsOnlyTheHeader() {
         secure = TRUSTING;
 
-        assertThat(behind("told").level()).isEqualTo(HopNeeds.Level.FORWARDED);
+        assertThat(behind("told").level()).isEqualTo(HeaderHopRequirements.Level.FORWARDED);
         assertThat(behind("sso").ownerOnly()).isTrue();
     }
 
@@ -167,7 +167,7 @@ class HeaderHopPolicyTest {
     void whatTheUserDeclaresHarmlessNeedsNothing(String name) {
         harmless = List.of(name);
 
-        assertThat(behind("chained")).isEqualTo(HopNeeds.NONE);
+        assertThat(behind("chained")).isEqualTo(HeaderHopRequirements.NONE);
         assertThat(behind("chained, bans").ownerOnly()).isTrue();
     }
 
@@ -194,7 +194,7 @@ class HeaderHopPolicyTest {
                         router("app", HOST, "service: app"),
                         router("other", "Host(`b.example.org`) && Path(`/x`)", "service: app, middlewares: [bans]"),
                         router("rest", "HostRegexp(`.+`)", "service: app, priority: 1, middlewares: [bans]")))
-                .isEqualTo(HopNeeds.NONE);
+                .isEqualTo(HeaderHopRequirements.NONE);
     }
 
     /** {@code /open/../admin} is below {@code /open} for one release of Traefik, and not for the next. */
@@ -206,7 +206,7 @@ class HeaderHopPolicyTest {
                         .ownerOnly())
                 .isTrue();
         assertThat(needs(open, router("rest", HOST, "service: app, middlewares: [sso]")))
-                .isEqualTo(HopNeeds.NONE);
+                .isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
@@ -236,13 +236,13 @@ class HeaderHopPolicyTest {
                         .variant(EdgeScheme.HTTP)
                         .orElseThrow()
                         .needs())
-                .isEqualTo(HopNeeds.NONE);
+                .isEqualTo(HeaderHopRequirements.NONE);
     }
 
     @Test
     void theExcuseOfAnUpgradeCoversOneSuspicionAndNoCertainty() {
-        HopNeeds released = HopNeeds.unjudged(List.of());
-        HopNeeds excused = behind("sso").after(released);
+        HeaderHopRequirements released = HeaderHopRequirements.unjudged(List.of());
+        HeaderHopRequirements excused = behind("sso").after(released);
 
         assertThat(excused.ownerOnly()).isFalse();
         assertThat(behind("sso").after(excused).ownerOnly()).isFalse();

@@ -66,7 +66,7 @@ class OwnNamesTest {
 
         assertStaysAtHome(names, Standing.KEPT, "different TLS options");
         assertThat(names.kept())
-                .extracting(KeptRouter::router)
+                .extracting(UnsharedTcpRouter::router)
                 .containsExactlyInAnyOrder("store@docker", "public@docker");
     }
 
@@ -131,7 +131,7 @@ class OwnNamesTest {
 
         assertThat(names.claims()).isEmpty();
         assertThat(names.kept())
-                .extracting(KeptRouter::router, KeptRouter::reason)
+                .extracting(UnsharedTcpRouter::router, UnsharedTcpRouter::reason)
                 .containsExactly(
                         tuple("store@docker", "Traefik gives store.example.org to the HTTP router site@docker"));
     }

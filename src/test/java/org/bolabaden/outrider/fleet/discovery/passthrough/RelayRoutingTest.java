@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,17 +39,18 @@ class RelayRoutingTest {
             Copies.ONE_AT_A_TIME);
     private static final Relays RELAYS = relays(turnAt(FIRST), true);
 
-    private static Holdings held(PortOrName place, Copies copies, NodeName inTurn) {
-        return new Holdings(Map.of(
+    private static ElectionOutcome held(PortOrName place, Copies copies, NodeName inTurn) {
+        return new ElectionOutcome(Map.of(
                 place,
-                new Holdings.Holding(copies, "", Map.of(), Optional.of(ActiveCopy.of(inTurn)), List.of(FIRST, SELF))));
+                new ElectionOutcome.Holding(
+                        copies, "", Map.of(), Optional.of(ActiveCopy.of(inTurn)), List.of(FIRST, SELF))));
     }
 
-    private static Holdings turnAt(NodeName node) {
+    private static ElectionOutcome turnAt(NodeName node) {
         return held(PortOrName.passed(HOST, STORE.port()), Copies.ONE_AT_A_TIME, node);
     }
 
-    private static Relays relays(Holdings holdings, boolean reached) {
+    private static Relays relays(ElectionOutcome holdings, boolean reached) {
         Map<NodeName, PassthroughPeers.Peer> nodes = Stream.of(SELF, FIRST)
                 .collect(Collectors.toMap(
                         node -> node,

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -45,7 +45,7 @@ final class VisitedNode {
     private Leases earlier = Leases.NONE;
     private Relays relays = Relays.NONE;
     private Set<Endpoint> listening = Set.of();
-    private Holdings holdings = Holdings.NONE;
+    private ElectionOutcome holdings = ElectionOutcome.NONE;
 
     VisitedNode(NodeTraefik traefik) {
         local = traefik.names();
@@ -131,7 +131,7 @@ final class VisitedNode {
         return this;
     }
 
-    VisitedNode has(Holdings held, Relays own, Set<Endpoint> answering) {
+    VisitedNode has(ElectionOutcome held, Relays own, Set<Endpoint> answering) {
         holdings = held;
         relays = own;
         listening = answering;

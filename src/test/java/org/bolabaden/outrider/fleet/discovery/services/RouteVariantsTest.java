@@ -19,8 +19,8 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds.Level;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
@@ -35,7 +35,7 @@ class RouteVariantsTest {
             route(SHOP.host().text(), SHOP.rule() + " && PathPrefix(`/api`)", "api", 80, NOW);
     private static final OfferedRoute OTHER_APPLICATION = route(SHOP.host().text(), SHOP.rule(), "other", 80, NOW);
     private static final OfferedRoute GUARDED =
-            needing(SHOP, HopNeeds.of(Level.ADDRESS, "bans@file is a plugin", false));
+            needing(SHOP, HeaderHopRequirements.of(Level.ADDRESS, "bans@file is a plugin", false));
 
     private final HopChoicesFleet fleet = new HopChoicesFleet();
 
@@ -58,7 +58,8 @@ class RouteVariantsTest {
 
     private static OfferedRoute withOptions(OfferedRoute route, String options) {
         int priority = Offers.priority(route);
-        return route.with(EdgeScheme.HTTPS, new OfferedVariant(priority, priority, options, HopNeeds.NONE));
+        return route.with(
+                EdgeScheme.HTTPS, new OfferedVariant(priority, priority, options, HeaderHopRequirements.NONE));
     }
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */

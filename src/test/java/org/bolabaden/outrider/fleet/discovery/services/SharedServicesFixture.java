@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
-import org.bolabaden.outrider.fleet.discovery.offers.HopNeeds;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -142,7 +142,7 @@ public final class SharedServicesFixture {
 
     /** The same route behind a guard that must see the visitor's address. */
     public static OfferedRoute guarded(OfferedRoute route, String cause) {
-        return Offers.needing(route, HopNeeds.of(HopNeeds.Level.ADDRESS, cause, true));
+        return Offers.needing(route, HeaderHopRequirements.of(HeaderHopRequirements.Level.ADDRESS, cause, true));
     }
 
     /** A router for HTTPS that stays at home. */

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.holder.Holdings;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.NodeStates;
 
 /** Takes the steps of the routing decision that concern Outrider's own labels. */
@@ -19,12 +19,13 @@ final class Contests {
 
     private Contests() {}
 
-    static ContainerContest of(Registry files, Map<NodeName, List<PublishedService>> offers, NodeStates nodes) {
-        return ContainerContest.of(
+    static ContainerConflictResolver of(
+            Registry files, Map<NodeName, List<PublishedService>> offers, NodeStates nodes) {
+        return ContainerConflictResolver.of(
                 files,
                 offers,
                 Offers.owners(files, Map.of(), offers, nodes, Instant.EPOCH).ownership(),
-                Holdings.NONE);
+                ElectionOutcome.NONE);
     }
 
     /** Returns the host names, and routers with their provider, that the labels keep to their node. */

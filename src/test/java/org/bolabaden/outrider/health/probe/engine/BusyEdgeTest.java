@@ -16,7 +16,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.probe.EdgeCharge;
+import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
@@ -82,8 +82,8 @@ class BusyEdgeTest {
         }
 
         @Override
-        public Optional<EdgeCharge> charge(Backend backend, boolean doubted) {
-            return Optional.of(new EdgeCharge(budget, EdgeCharge.Urgency.FIRST));
+        public Optional<CheckBudgetCharge> charge(Backend backend, boolean doubted) {
+            return Optional.of(new CheckBudgetCharge(budget, CheckBudgetCharge.Urgency.FIRST));
         }
     }
 }

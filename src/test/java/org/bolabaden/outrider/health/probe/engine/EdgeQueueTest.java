@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.AddressRule;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.probe.EdgeCharge.Urgency;
+import org.bolabaden.outrider.health.probe.CheckBudgetCharge.Urgency;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.junit.jupiter.api.Test;
 

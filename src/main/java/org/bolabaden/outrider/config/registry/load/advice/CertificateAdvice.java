@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load.advice;
 import java.util.function.BiConsumer;
 import org.bolabaden.outrider.config.registry.PeerList;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 
 /** Warns of settings that are valid but keep {@code certificates:} from working. */
@@ -20,8 +20,8 @@ final class CertificateAdvice {
                     "peers.token_file",
                     "is not set, so that no certificate is shared with the other nodes; expected the same long token on all nodes");
         }
-        boolean haproxy = CertificatePlaces.haproxyDirectory(settings).isPresent();
-        if (!haproxy && CertificatePlaces.traefikFile(settings).isEmpty()) {
+        boolean haproxy = CertificatePaths.haproxyDirectory(settings).isPresent();
+        if (!haproxy && CertificatePaths.traefikFile(settings).isEmpty()) {
             say.accept(
                     "certificates",
                     "go to no proxy on this node; expected builtin:traefik-http or builtin:haproxy-http among the templates");

@@ -39,7 +39,7 @@ public final class ConfigurationWarnings {
                 .forEach(advice::check);
         registry.services()
                 .values()
-                .forEach(service -> OwnPortWarning.of(service)
+                .forEach(service -> PortConflictWarning.of(service)
                         .ifPresent(warning -> advice.warn(service.section().key() + "." + service.name(), warning)));
         settings.receivers().forEach(receiver -> advice.check(receiver, registry));
         settings.dns().ifPresent(dns -> advice.check(dns, settings.node()));

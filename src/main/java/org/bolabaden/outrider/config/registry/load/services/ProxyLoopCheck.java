@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.settings.CertificatePlaces;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
 import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
@@ -74,7 +74,7 @@ record ProxyLoopCheck(NodeSettings settings, Predicate<String> ownAddress, boole
         }
         if (service.section() == Section.HTTP && rendered("builtin:haproxy-http")) {
             binds.add(haproxy.httpBind());
-            if (CertificatePlaces.haproxyEndsTls(settings)) {
+            if (CertificatePaths.haproxyEndsTls(settings)) {
                 binds.add(haproxy.httpsBind());
             }
         }

@@ -1,0 +1,152 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.files.AtomicFile;
+import org.bolabaden.outrider.support.files.DirectoryListing;
+import org.bolabaden.outrider.support.files.DurableDirectory;
+import org.bolabaden.outrider.support.files.FileErrors;
+import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+
+/**
+ * This node's one certificate for each set of names, in memory and in the state directory. The class is thread-safe.
+ */
+final class CertificateStore {
+
+    private final Path directory;
+    private final EventSink events;
+    private final StateWriter disk;
+    private final SortedMap<NameSet, KeyedCertificate> held = new TreeMap<>();
+    private final Set<NameSet> unsaved = new TreeSet<>();
+    private volatile List<KeyedCertificate> all = List.of();
+
+    /**
+     * Reads the saved certificates from disk.
+     *
+     * @param delivered the proxies' files; they are read if the state directory was lost or damaged, so that a start
+     *     loses no certificate
+     */
+    CertificateStore(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
+        this.directory = stateDirectory.resolve("certificates").resolve("held");
+        this.events = events;
+        this.disk =
+                new StateWriter(events, "after a restart, certificates would have to be fetched or requested again");
+        boolean whole = Files.isDirectory(directory) && load(directory, now);
+        unsaved.clear();
+        if (!whole) {
+            delivered.forEach(place -> load(place, now));
+        }
+        save();
+    }
+
+    /** Returns whether all of that file or directory could be read. */
+    private boolean load(Path place, Instant now) {
+        try {
+            boolean whole = true;
+            if (Files.isDirectory(place)) {
+                for (Path file : DirectoryListing.of(place)) {
+                    whole &= !file.toString().endsWith(".pem") || load(file, now);
+                }
+            } else if (Files.exists(place)) {
+                List<KeyedCertificate> found =
+                        CertificateText.read(Files.readString(place, StandardCharsets.ISO_8859_1));
+                found.forEach(one -> put(one, now));
+                whole = !found.isEmpty();
+            }
+            return whole;
+        } catch (IOException failed) {
+            unreadable(place, FileErrors.words(failed));
+        } catch (UnusableCertificateException damaged) {
+            unreadable(place, String.valueOf(damaged.getMessage()));
+        }
+        return false;
+    }
+
+    private void unreadable(Path file, String why) {
+        events.emit(Event.warn("state_unreadable")
+                .reason(file + ": " + why + "; the certificate is taken from a proxy's file or from a peer"));
+    }
+
+    /** Returns all certificates, sorted by their names. */
+    List<KeyedCertificate> all() {
+        return all;
+    }
+
+    List<CertificateFacts> facts() {
+        return all.stream().map(KeyedCertificate::facts).toList();
+    }
+
+    /** Returns whether the offered certificate would be accepted: it is for new names, or better than the one held. */
+    synchronized boolean wants(CertificateFacts offered, Instant now) {
+        KeyedCertificate present = held.get(offered.names());
+        return present == null
+                ? held.size() < CertificateReport.MAX_HELD
+                : CertificateRanking.at(now).compare(offered, present.facts()) > 0;
+    }
+
+    /** Takes the certificate if it beats the one that is held, and returns whether it did. */
+    synchronized boolean take(KeyedCertificate certificate, Instant now) {
+        if (!put(certificate, now)) {
+            return false;
+        }
+        save();
+        CertificateFacts facts = certificate.facts();
+        events.emit(Event.info("certificate_taken")
+                .reason(facts.names() + ": valid until " + facts.notAfter() + ", " + facts.origin()));
+        return true;
+    }
+
+    private synchronized boolean put(KeyedCertificate certificate, Instant now) {
+        boolean wanted = wants(certificate.facts(), now);
+        if (wanted) {
+            held.put(certificate.facts().names(), certificate);
+            unsaved.add(certificate.facts().names());
+            all = List.copyOf(held.values());
+        }
+        return wanted;
+    }
+
+    /** Drops all certificates that the predicate does not keep, and retries writes that have failed. */
+    synchronized void retain(Predicate<CertificateFacts> kept) {
+        facts().stream().filter(kept.negate()).forEach(gone -> {
+            held.remove(gone.names());
+            unsaved.add(gone.names());
+            all = List.copyOf(held.values());
+        });
+        save();
+    }
+
+    private synchronized void save() {
+        if (!unsaved.isEmpty() && disk.write(this::writeUnsaved)) {
+            unsaved.clear();
+        }
+    }
+
+    private void writeUnsaved() throws IOException {
+        DurableDirectory.makePrivate(directory);
+        for (NameSet names : unsaved) {
+            Path file = directory.resolve(CertificateText.fileName(names));
+            KeyedCertificate certificate = held.get(names);
+            if (certificate == null) {
+                Files.deleteIfExists(file);
+            } else {
+                AtomicFile.replace(file, CertificateText.write(certificate).getBytes(StandardCharsets.US_ASCII));
+            }
+        }
+    }
+}

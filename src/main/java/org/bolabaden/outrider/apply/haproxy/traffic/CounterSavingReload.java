@@ -1,0 +1,19 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.util.List;
+import org.bolabaden.outrider.apply.render.Reload;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+
+/** Reads HAProxy's counters before each reload, since the worker takes them with it. */
+public record CounterSavingReload(Reload haproxy, HaproxyRequests requests) implements Reload {
+    @Override
+    public Outcome reload(Template template) {
+        requests.read();
+        return haproxy.reload(template);
+    }
+
+    @Override
+    public List<String> missing(String text) {
+        return haproxy.missing(text);
+    }
+}

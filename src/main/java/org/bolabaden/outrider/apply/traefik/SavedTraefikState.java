@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.apply.traefik;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
+import org.bolabaden.outrider.support.files.StateFile;
+import org.bolabaden.outrider.support.json.JsonRecord;
+import org.bolabaden.outrider.support.json.SkippableRecord;
+
+/**
+ * The facts about Traefik that are kept on disk for the times when it does not answer.
+ *
+ * @param version the release that it last reported
+ * @param oldRules true if it last read rules in the syntax of Traefik 2
+ * @param guards the user's routers that guarded a service when they were last seen
+ * @param tlsOptions the TLS options that the HTTPS entry point last had
+ * @param entryPoints what last decided the TLS of a host at each entry point
+ */
+record SavedTraefikState(
+        Optional<TraefikVersion> version,
+        Optional<Boolean> oldRules,
+        List<ForeignRouter> guards,
+        Optional<String> tlsOptions,
+        List<EntryPointTls> entryPoints) {
+    static final SavedTraefikState NOTHING =
+            new SavedTraefikState(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), List.of());
+
+    private static final String NAME = "traefik.json";
+    private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "facts about Traefik");
+
+    @RegisterForReflection
+    private record Stored(
+            Optional<String> version,
+            Optional<Boolean> oldRules,
+            Optional<String> tlsOptions,
+            List<GuardingRouter> guards,
+            Optional<List<EntryPointTls>> entryPoints)
+            implements JsonRecord {
+        SavedTraefikState toMemory() {
+            return new SavedTraefikState(
+                    version.flatMap(TraefikVersion::parse),
+                    oldRules,
+                    guards.stream().map(GuardingRouter::toRouter).toList(),
+                    tlsOptions,
+                    entryPoints.orElse(List.of()));
+        }
+    }
+
+    @RegisterForReflection
+    private record GuardingRouter(String name, String rule, boolean ownTls, int priority, List<String> middlewares)
+            implements SkippableRecord {
+        static GuardingRouter of(ForeignRouter router) {
+            return new GuardingRouter(
+                    router.name(), router.text(), router.ownTls(), router.priority(), router.middlewares());
+        }
+
+        ForeignRouter toRouter() {
+            return ForeignRouter.of(name, rule, middlewares, ownTls, priority).away();
+        }
+    }
+
+    SavedTraefikState {
+        guards = List.copyOf(guards);
+    }
+
+    /**
+     * Reads the saved facts about Traefik from traefik.json in the state directory; {@link #NOTHING} if it cannot be
+     * read.
+     */
+    static SavedTraefikState read(Path stateDirectory) {
+        return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::toMemory).orElse(NOTHING);
+    }
+
+    void write(Path stateDirectory) throws IOException {
+        FILE.write(
+                stateDirectory.resolve(NAME),
+                new Stored(
+                        version.map(TraefikVersion::toString),
+                        oldRules,
+                        tlsOptions,
+                        guards.stream().map(GuardingRouter::of).toList(),
+                        Optional.of(entryPoints).filter(known -> !known.isEmpty())));
+    }
+}

@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.services.DecodedServices;
+import org.bolabaden.outrider.config.registry.settings.RegistryRights;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+
+/**
+ * What one load of the registry leaves for the next, so that an edit costs little more than what it changes.
+ *
+ * @param rights the rights by which the services were decoded
+ * @param files the decoded services of each file
+ * @param services the finished services
+ */
+record RegistryLoadCache(
+        Optional<RegistryRights> rights, Map<Path, DecodedServices> files, Map<ServiceName, Service> services) {
+    static final RegistryLoadCache NONE = new RegistryLoadCache(Optional.empty(), Map.of(), Map.of());
+
+    /** Returns this load if it was made with the same rights, and else none. */
+    RegistryLoadCache under(RegistryRights now) {
+        return rights.equals(Optional.of(now)) ? this : NONE;
+    }
+
+    DecodedServices of(Path file) {
+        return files.getOrDefault(file, DecodedServices.NONE);
+    }
+
+    /** Returns the earlier object of a service that has not changed, so that all later comparisons succeed by identity. */
+    Service shared(Service service) {
+        Service earlier = services.getOrDefault(service.name(), service);
+        return earlier.equals(service) ? earlier : service;
+    }
+}

@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
+import org.bolabaden.outrider.fleet.traefik.UserFile;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+
+/**
+ * One reading of this node's Traefik.
+ *
+ * @param number counts up with each reading, also if it shows the same
+ * @param config what the API shows, with the TLS options of the user's files and without Outrider's own routers
+ * @param edge where the other nodes reach this Traefik
+ * @param files the user's files in Traefik's dynamic directory
+ */
+public record TraefikPollResult(
+        long number,
+        TraefikConfig config,
+        Optional<TraefikVersion> version,
+        URI edge,
+        EdgeAdvice advice,
+        List<UserFile> files) {
+
+    /**
+     * Completes a reading with the advice on Traefik's settings.
+     *
+     * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; it is asked only if there is a resolver
+     */
+    public static TraefikPollResult of(
+            long number,
+            TraefikConfig config,
+            Optional<TraefikVersion> version,
+            URI edge,
+            NodeSettings settings,
+            BooleanSupplier tlsChallenge) {
+        EntryPoints names =
+                NodeEdge.find(edge, settings.traefik(), config.entryPoints()).names();
+        EdgeSettings found = EdgeSettings.read(config, names);
+        EdgeAdvice advice = new EdgeAdvice(
+                found,
+                !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
+                names.certified() || settings.traefik().certificateResolver().isPresent());
+        return new TraefikPollResult(number, config, version, edge, advice, List.of());
+    }
+
+    /** Returns the reading with the user's files. */
+    public TraefikPollResult with(List<UserFile> read) {
+        return new TraefikPollResult(number, config, version, edge, advice, read);
+    }
+}

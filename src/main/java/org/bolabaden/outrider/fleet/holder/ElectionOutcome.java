@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.fleet.holder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.ActiveCopy;
+import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
+
+/** What the holders mean for the later steps of the routing: who is refused, and whose turn it is. Immutable. */
+public record ElectionOutcome(Map<PortOrName, Holding> byPlace) {
+    /** The state in which no place has a holder. */
+    public static final ElectionOutcome NONE = new ElectionOutcome(Map.of());
+
+    /**
+     * The decision on one place.
+     *
+     * @param service the name that a port's service has had; empty if it has had none
+     * @param turn empty if the copies are a pool, or each node goes by its own checks
+     * @param order the nodes with a running copy, in the order in which they get the turn
+     */
+    public record Holding(
+            Copies copies,
+            String service,
+            Map<CopyId, Refused> refused,
+            Optional<ActiveCopy> turn,
+            List<NodeName> order) {}
+
+    /**
+     * Why a container gets no clients.
+     *
+     * @param secondCopy true if it is a copy of the holder's application
+     */
+    public record Refused(boolean secondCopy, String reason) {}
+
+    public Optional<Holding> at(PortOrName place) {
+        return Optional.ofNullable(byPlace.get(place));
+    }
+
+    public Optional<Refused> refusal(PortOrName place, CopyId id) {
+        return at(place).map(holding -> holding.refused().get(id));
+    }
+}

@@ -1,0 +1,18 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
+
+/** Tells discovery which peers are alive, and when each of the others was last heard. Pure. */
+public final class PeerLiveness {
+    private PeerLiveness() {}
+
+    public static PeerReachability of(Peers fleet) {
+        return new PeerReachability(
+                fleet.alive(),
+                fleet.members().stream()
+                        .filter(peer -> peer.contact() == Peer.Contact.DOWN)
+                        .collect(Collectors.toMap(
+                                Peer::node, peer -> peer.heard().orElse(peer.since()))));
+    }
+}

@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.report.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.EventJson;
+import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
+import org.jspecify.annotations.Nullable;
+
+/** The recent events, of this process and of those before it. */
+final class EventHistory {
+    private static final long BYTES = 500_000;
+
+    private final Journal journal;
+    private final EventLog events;
+    private final EventJson json;
+    private @Nullable List<String> earlier;
+    private long written;
+
+    EventHistory(Path file, EventLog events, EventJson json) {
+        this.journal = new Journal(file, BYTES);
+        this.events = events;
+        this.json = json;
+    }
+
+    /**
+     * Returns the events of earlier processes. They are read when first needed, and before this process appends its
+     * own.
+     */
+    private synchronized List<String> earlier() {
+        if (earlier == null) {
+            earlier = journal.newestFirst("")
+                    .filter(EventHistory::isEvent)
+                    .limit(EventLog.REMEMBERED)
+                    .map(EventHistory::shown)
+                    .toList()
+                    .reversed();
+        }
+        return earlier;
+    }
+
+    /** An earlier release may have stored the values of a rule. */
+    private static String shown(JsonNode line) {
+        if (line instanceof ObjectNode event && event.path("reason").isTextual()) {
+            event.put("reason", RuleRedactor.of(event.path("reason").asText()));
+        }
+        return line.toString();
+    }
+
+    private static boolean isEvent(JsonNode line) {
+        try {
+            return line.path("event").isTextual()
+                    && Instant.parse(line.path("ts").asText()).isAfter(Instant.EPOCH);
+        } catch (DateTimeException damaged) {
+            return false;
+        }
+    }
+
+    /** Returns the last events as JSON lines, the oldest first. */
+    List<String> last(int limit) {
+        List<RecordedEvent> own = tail(events.since(0), limit);
+        return Stream.concat(
+                        tail(earlier(), limit - own.size()).stream(),
+                        own.stream().map(json::line))
+                .toList();
+    }
+
+    private static <T> List<T> tail(List<T> all, int most) {
+        return all.subList(Math.max(0, all.size() - most), all.size());
+    }
+
+    /** Appends the events that are not in the journal yet. Only one thread may call this. */
+    void write() throws IOException {
+        List<RecordedEvent> news = events.since(written);
+        if (!news.isEmpty()) {
+            var _ = earlier();
+            journal.append(news.stream().map(json::line).toList());
+            written = news.getLast().id();
+        }
+    }
+}

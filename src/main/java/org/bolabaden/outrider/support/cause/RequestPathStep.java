@@ -1,0 +1,26 @@
+package org.bolabaden.outrider.support.cause;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.bolabaden.outrider.support.observe.LowerCaseEnum;
+
+/** The steps that a visitor's request takes, in their order. The cause for a name is the first step that fails. */
+public enum RequestPathStep implements LowerCaseEnum {
+    /** The name leads to an address. */
+    DNS,
+    /** The proxy shows a certificate that browsers accept. */
+    CERTIFICATE,
+    /** The proxy of the visitor's node has a router for the name. */
+    ROUTER,
+    /** The visitor's node reaches the node that has the container. */
+    HOP,
+    /** Traefik on that node has a router for the container. */
+    OWNER_ROUTER,
+    /** The container, or a backend of services.yaml, answers. */
+    CONTAINER;
+
+    @JsonValue
+    @Override
+    public String word() {
+        return LowerCaseEnum.super.word();
+    }
+}

@@ -1,0 +1,148 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.bolabaden.outrider.apply.render.check.Candidate;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A check that remembers the last file comes to the verdict of one that reads all of the next. */
+@Tag("untimed")
+class ChangedServicesExtractorTest {
+    @TempDir
+    Path directory;
+
+    private String rendered(long seed, long verdicts) throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: " + GeneratedRegistries.NODE + "\n");
+        NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
+        Optional<Registry> registry = GeneratedRegistries.lintable(directory, seed, settings);
+        return registry.isEmpty()
+                ? ""
+                : new Renderer()
+                        .render(
+                                "builtin:traefik-http",
+                                TemplateModelBuilder.of(
+                                        "1", "v", settings, GeneratedRegistries.plan(registry.get(), verdicts), true));
+    }
+
+    private List<String> problems(DynamicConfigurationCheck check, String text) {
+        Path output = directory.resolve("dynamic/http.yaml");
+        return check.problems(List.of(
+                new Candidate(new Template("builtin:traefik-http", output, List.of(), List.of()), output, text)));
+    }
+
+    private static String services(String... names) {
+        StringBuilder routers = new StringBuilder("http:\n  routers:\n");
+        StringBuilder services = new StringBuilder("  services:\n");
+        for (String name : names) {
+            routers.append(
+                    "    \"%1$s\":\n      rule: \"Host(`%1$s`)\"\n      service: \"%1$s\"\n      middlewares: [\":retry\"]\n"
+                            .formatted(name));
+            services.append(
+                    "    \"%s\":\n      loadBalancer: {servers: [{url: \"http://10.0.0.1\"}]}\n".formatted(name));
+        }
+        return routers.append(services) + "  middlewares:\n    \":retry\":\n      retry: {attempts: 8}\n";
+    }
+
+    /** A line or a definition is lost, doubled or misspelt. */
+    private static String spoilt(String text, Random random) {
+        String at = random.nextBoolean() ? "(?<=\n)" : "(?<=\n)(?! {5})";
+        List<String> parts = new ArrayList<>(List.of(text.split(at)));
+        int one = random.nextInt(parts.size());
+        switch (random.nextInt(4)) {
+            case 0 -> parts.remove(one);
+            case 1 -> parts.add(random.nextInt(parts.size()), parts.get(one));
+            case 2 -> parts.set(one, parts.get(one).replaceFirst("[a-z]", "X_"));
+            default -> parts.set(one, parts.get(one).replaceFirst("\"", ""));
+        }
+        return String.join("", parts);
+    }
+
+    @Test
+    void whateverIsSpoiltIsFoundAsByAFirstCheck() throws Exception {
+        int refused = 0;
+        for (long seed = 1; seed <= Integer.getInteger("outrider.registries", 15); seed++) {
+            String before = rendered(seed, 1);
+            Random random = new Random(seed);
+            for (int trial = 0; trial < 20 && !before.isEmpty(); trial++) {
+                String after = spoilt(trial % 5 == 0 ? rendered(seed, 2) : before, random);
+                DynamicConfigurationCheck remembering = new DynamicConfigurationCheck();
+                assertThat(problems(remembering, before)).isEmpty();
+
+                List<String> found = problems(remembering, after);
+
+                assertThat(found)
+                        .as("seed %d, trial %d", seed, trial)
+                        .isEqualTo(problems(new DynamicConfigurationCheck(), after));
+                refused += found.isEmpty() ? 0 : 1;
+            }
+        }
+        assertThat(refused).isGreaterThan(100);
+    }
+
+    @Test
+    void servicesThatStayAreLeftOut() {
+        assertThat(ChangedServicesExtractor.of(services("a", "b", "c", "gone"), services("a", "b", "new", "c")))
+                .hasValue(services("a", "new"));
+    }
+
+    private static String hop(String route) {
+        return "    \":hop1:%s\":\n      headers: {customRequestHeaders: {X-Outrider-Hop: \"1\"}}\n".formatted(route);
+    }
+
+    @Test
+    void theMiddlewareOfAHopGoesWithItsRoute() {
+        assertThat(ChangedServicesExtractor.of(
+                        services("a", "b") + hop("b"), services("a", "b", "c") + hop("b") + hop("c:http")))
+                .hasValue(services("a", "c") + hop("c:http"));
+    }
+
+    @Test
+    void aRouteThatLosesTheMiddlewareOfItsHopIsFound() {
+        String routes =
+                services("a", "b").replace("\"b\"\n      middlewares: [", "\"b\"\n      middlewares: [\":hop1:b\", ");
+        DynamicConfigurationCheck check = new DynamicConfigurationCheck();
+        assertThat(problems(check, routes + hop("b"))).isEmpty();
+
+        assertThat(problems(check, routes)).singleElement().asString().contains("router 'b'", ":hop1:b");
+    }
+
+    @Test
+    void whatIsGoneAndStillNamedIsFound() {
+        String before = services("a", "b", "c").replace("service: \"b\"", "service: \"c\"");
+        DynamicConfigurationCheck check = new DynamicConfigurationCheck();
+        assertThat(problems(check, before)).isEmpty();
+
+        assertThat(problems(check, services("a", "b").replace("service: \"b\"", "service: \"c\"")))
+                .singleElement()
+                .asString()
+                .contains("router 'b'", "'c'");
+    }
+
+    @Test
+    void anotherFileBesideItHasAllOfItReadAgain() throws Exception {
+        DynamicConfigurationCheck check = new DynamicConfigurationCheck();
+        assertThat(problems(check, services("a", "b"))).isEmpty();
+
+        Files.writeString(Files.createDirectory(directory.resolve("dynamic")).resolve("mine.yaml"), services("b"));
+
+        assertThat(problems(check, services("a", "b", "c")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("'b' is also at"));
+    }
+}
