@@ -147,6 +147,13 @@ final class RouteHealth {
         if (total.equals(visitors.total())) {
             return false;
         }
+        if (way.is(Trait.HAND_WRITTEN)
+                && good != null
+                && total.served() == 0
+                && visitors.total().served() > 0) {
+            // After a reload or "clear counters", the counters no longer show where the last request went.
+            ask(ProbeReason.CHANGE, now.plus(SETTLING), GRACE);
+        }
         ClientRequestCounts grown = visitors.read(total, now);
         if (grown.equals(ClientRequestCounts.NONE) || way.isIdle()) {
             return true;

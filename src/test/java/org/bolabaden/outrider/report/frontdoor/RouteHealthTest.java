@@ -348,6 +348,18 @@ class RouteHealthTest {
     }
 
     @Test
+    void countersThatBeginAnewAreNoOutage() {
+        record = new RouteHealth(BY_HAND, now);
+        record.count(new ClientRequestCounts(9, 0), now);
+        assertThat(run(20, SERVED)).endsWith(Result.ANSWERED);
+
+        record.count(ClientRequestCounts.NONE, now);
+
+        assertThat(run(5, SERVED)).containsOnly(Result.ANSWERED);
+        assertThat(run(10, SERVED)).as("the next request is not counted either").endsWith(Result.FAILED);
+    }
+
+    @Test
     void aHandWrittenFrontendMustLeadToTheBackendAndGoOnDoingSo() {
         record = new RouteHealth(BY_HAND, now);
         assertThat(run(10, SERVED)).as("another backend answers").endsWith(Result.UNVERIFIED);
