@@ -45,6 +45,7 @@ final class OutlierDetector {
     private static final Duration SETTLING = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FRONT_PAGES = Duration.ofSeconds(5);
     private static final Duration WITHOUT_FAILURE = Duration.ofSeconds(10);
+    private static final Duration WITHOUT_REQUEST = Duration.ofSeconds(30);
     private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
     // One failure in a middleware keeps up the suspicion for this long, which is enough for one comparison.
     private static final Duration AFTER_MIDDLEWARE_FAILURE = Duration.ofSeconds(6);
@@ -232,7 +233,8 @@ final class OutlierDetector {
     /** With few clients, a small share would take minutes to bring enough requests. The next failure begins a new trial. */
     private boolean hasRecovered(BackendId backend, Instant now) {
         RequestOutcomes lately = recent.since(now.minus(WITHOUT_FAILURE), Set.of(backend));
-        return lately.answered() > 0 && lately.bad() == 0;
+        return (lately.answered() > 0 && lately.bad() == 0)
+                || recent.since(now.minus(WITHOUT_REQUEST), Set.of(backend)).requests() == 0;
     }
 
     private Optional<OutlierState> afterEjection(

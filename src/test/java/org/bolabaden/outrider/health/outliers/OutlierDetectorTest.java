@@ -110,6 +110,17 @@ class OutlierDetectorTest {
     }
 
     @Test
+    void aTrialEndsIfItsSmallShareBringsNoRequest() {
+        SimulatedSite three = new SimulatedSite(SICK, TWIN, THIRD);
+        three.run(12, 1, AT_THE_SICK);
+        assertThat(three.report().suspicions()).containsOnlyKeys(SICK.id());
+
+        three.run(32, 0, AT_THE_SICK);
+
+        assertThat(three.report().suspicions()).isEmpty();
+    }
+
+    @Test
     void aBackendThatDiesIsLeftToItsCheck() {
         site.frontPageFailsAt(SICK);
 
