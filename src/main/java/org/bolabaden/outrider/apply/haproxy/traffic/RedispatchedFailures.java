@@ -2,11 +2,13 @@ package org.bolabaden.outrider.apply.haproxy.traffic;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -21,12 +23,16 @@ final class RedispatchedFailures {
     private static final double REMEMBERED_REQUESTS = 30;
     // This is below the share of failures that the status reports, and that one broken server of five causes.
     private static final double USUAL_SHARE = 0.15;
+    // A server with under a fifth of its peer's weight cannot cause that share. Its errors count again once most
+    // requests fail.
+    private static final int LITTLE_WEIGHT = 5;
+    private static final double MOST = 0.5;
 
     private final Map<String, Instant> redispatchedAt = new HashMap<>();
     private final Map<String, Double> failedShares = new HashMap<>();
 
     /** Takes the growth of the counters by {@code backend/server}, and returns the servers whose latest errors may not be their own. */
-    Set<String> excused(Map<String, HttpCounters> grown, Instant now) {
+    Set<String> excused(Map<String, HttpCounters> grown, ToLongFunction<String> weight, Instant now) {
         redispatchedAt.values().removeIf(at -> Duration.between(at, now).abs().compareTo(ONE_REQUEST) > 0);
         Map<String, List<String>> backends =
                 grown.keySet().stream().collect(Collectors.groupingBy(RedispatchedFailures::backend));
@@ -38,15 +44,20 @@ final class RedispatchedFailures {
         });
         Set<String> excused = new HashSet<>();
         backends.forEach((backend, servers) -> {
-            if (failedShare(backend, servers.stream().map(grown::get).toList()) < USUAL_SHARE) {
-                List<String> handingOn = servers.stream()
-                        .filter(redispatchedAt::containsKey)
-                        .limit(2)
-                        .toList();
-                servers.stream()
-                        .filter(server -> handingOn.stream().anyMatch(peer -> !peer.equals(server)))
-                        .forEach(excused::add);
-            }
+            double share = failedShare(backend, servers.stream().map(grown::get).toList());
+            List<String> handingOn = servers.stream()
+                    .filter(redispatchedAt::containsKey)
+                    .sorted(Comparator.comparingLong(weight).reversed())
+                    .limit(2)
+                    .toList();
+            servers.stream()
+                    .filter(server -> handingOn.stream()
+                            .anyMatch(peer -> !peer.equals(server)
+                                    && share
+                                            < (LITTLE_WEIGHT * weight.applyAsLong(server) < weight.applyAsLong(peer)
+                                                    ? MOST
+                                                    : USUAL_SHARE)))
+                    .forEach(excused::add);
         });
         return excused;
     }

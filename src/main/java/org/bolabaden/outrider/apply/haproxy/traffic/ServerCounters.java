@@ -19,7 +19,7 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
  * @param connectErrors connection attempts that failed, those that were repeated included
  * @param responseErrors responses that broke off or did not come within HAProxy's own timeout. For the PROXY hop
  *     answers of 5xx count too: the owner's Traefik answers 502 where a plain backend would refuse the connection
- * @param inRotation false if the server is drained, in maintenance or without weight
+ * @param weight 0 also if the server is drained or in maintenance
  * @param responses what became of its HTTP requests; none in mode tcp
  * @param faults what an observing Outrider reports
  */
@@ -30,12 +30,12 @@ public record ServerCounters(
         long bytesOut,
         long connectErrors,
         long responseErrors,
-        boolean inRotation,
+        long weight,
         HttpCounters responses,
         SlidingMean time,
         ServerFaults faults) {
     static final ServerCounters NONE =
-            new ServerCounters(0, 0, 0, 0, 0, 0, false, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+            new ServerCounters(0, 0, 0, 0, 0, 0, 0, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
 
     /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
@@ -54,7 +54,7 @@ public record ServerCounters(
     }
 
     static ServerCounters of(TableRow row) {
-        String status = row.text("status");
+
         boolean http = row.number("stot") > 0 && row.text("mode").equals("http");
         return new ServerCounters(
                 row.number("scur"),
@@ -63,14 +63,25 @@ public record ServerCounters(
                 row.number("bout"),
                 row.number("econ") + row.number("wretr"),
                 row.number("eresp") + (HopNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
-                !status.startsWith("DRAIN")
-                        && !status.startsWith("MAINT")
-                        && !row.text("weight").equals("0"),
+                weight(row),
                 http ? HttpCounters.of(row) : HttpCounters.NONE,
                 http
                         ? new SlidingMean(row.number("req_tot"), row.number("hrsp_4xx"), row.number("rtime"))
                         : SlidingMean.NONE,
                 ServerFaults.of(row));
+    }
+
+    private static long weight(TableRow row) {
+        String status = row.text("status");
+        return status.startsWith("DRAIN")
+                        || status.startsWith("MAINT")
+                        || row.text("weight").equals("0")
+                ? 0
+                : Math.max(1, row.number("weight"));
+    }
+
+    boolean inRotation() {
+        return weight > 0;
     }
 
     /**

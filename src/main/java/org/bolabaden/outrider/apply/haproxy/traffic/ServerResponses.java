@@ -31,7 +31,10 @@ final class ServerResponses {
             Instant at) {
         Map<BackendId, ResponseCounts> byBackend = new HashMap<>();
         Map<String, ResponseCounts> totals = new HashMap<>();
-        Set<String> excused = redispatched.excused(grown(earlier, now), at);
+        Set<String> excused = redispatched.excused(
+                grown(earlier, now),
+                server -> now.getOrDefault(server, ServerCounters.NONE).weight(),
+                at);
         now.forEach((server, counters) -> {
             BackendId backend = counters.responses().equals(HttpCounters.NONE) ? null : bound.get(server);
             if (backend != null) {

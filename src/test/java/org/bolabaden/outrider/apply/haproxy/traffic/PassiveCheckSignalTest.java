@@ -16,23 +16,14 @@ import org.junit.jupiter.api.Test;
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
     private static final ServerCounters BEFORE = new ServerCounters(
-            2, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE, new ServerFaults(false, 5, 2, 0));
+            2, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, new ServerFaults(false, 5, 2, 0));
 
     @Test
     void risingConnectionErrorsTriggerACheck() {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                2,
-                                11,
-                                1_100,
-                                5_500,
-                                4,
-                                4,
-                                true,
-                                HttpCounters.NONE,
-                                SlidingMean.NONE,
-                                ServerFaults.NONE)))
+                                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
@@ -41,16 +32,7 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                2,
-                                11,
-                                1_100,
-                                5_500,
-                                3,
-                                5,
-                                true,
-                                HttpCounters.NONE,
-                                SlidingMean.NONE,
-                                ServerFaults.NONE)))
+                                2, 11, 1_100, 5_500, 3, 5, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
@@ -59,16 +41,7 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                4,
-                                12,
-                                1_200,
-                                5_000,
-                                3,
-                                4,
-                                true,
-                                HttpCounters.NONE,
-                                SlidingMean.NONE,
-                                ServerFaults.NONE)))
+                                4, 12, 1_200, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
@@ -77,37 +50,19 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                4,
-                                12,
-                                1_200,
-                                5_001,
-                                3,
-                                4,
-                                true,
-                                HttpCounters.NONE,
-                                SlidingMean.NONE,
-                                ServerFaults.NONE)))
+                                4, 12, 1_200, 5_001, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeTriggersNoCheck() {
         ServerCounters idle = new ServerCounters(
-                0, 10, 1_000, 5_000, 3, 4, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+                0, 10, 1_000, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
 
         assertThat(PassiveCheckSignal.between(
                         idle,
                         new ServerCounters(
-                                1,
-                                11,
-                                1_100,
-                                5_000,
-                                3,
-                                4,
-                                true,
-                                HttpCounters.NONE,
-                                SlidingMean.NONE,
-                                ServerFaults.NONE)))
+                                1, 11, 1_100, 5_000, 3, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .isEmpty();
     }
 
@@ -121,7 +76,7 @@ class PassiveCheckSignalTest {
         assertThat(PassiveCheckSignal.between(
                         BEFORE,
                         new ServerCounters(
-                                1, 1, 10, 0, 9, 9, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
+                                1, 1, 10, 0, 9, 9, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -158,9 +113,9 @@ class PassiveCheckSignalTest {
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
         ServerCounters failing = new ServerCounters(
-                2, 11, 1_100, 5_500, 4, 4, true, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+                2, 11, 1_100, 5_500, 4, 4, 1, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
         ServerCounters out = new ServerCounters(
-                2, 11, 1_100, 5_500, 4, 4, false, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
+                2, 11, 1_100, 5_500, 4, 4, 0, HttpCounters.NONE, SlidingMean.NONE, ServerFaults.NONE);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 

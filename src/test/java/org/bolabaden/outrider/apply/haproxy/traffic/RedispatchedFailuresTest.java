@@ -9,14 +9,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RedispatchedFailuresTest {
     @ParameterizedTest
-    @CsvSource({"4, 4, true", "0, 4, false", "50, 50, false"})
-    void aFewRequestsThatAPeerHandedOnDoNotCountAgainstTheLastServer(int handedOn, int failed, boolean excused) {
+    @CsvSource({"4, 4, 100, true", "0, 4, 9, false", "50, 50, 100, false", "50, 50, 9, true", "200, 200, 9, false"})
+    void aFewRequestsThatAPeerHandedOnDoNotCountAgainstTheLastServer(
+            int handedOn, int failed, int weight, boolean excused) {
         Map<String, HttpCounters> grown = Map.of(
                 "web/large", new HttpCounters(100 + handedOn, handedOn, handedOn, 0, 100, 0, 0, 0),
                 "web/small", new HttpCounters(2 * failed, failed, failed, 0, 0, failed, 0, 0),
                 "other/one", new HttpCounters(9, 9, 9, 0, 0, 0, 0, 0));
 
-        assertThat(new RedispatchedFailures().excused(grown, Instant.EPOCH).contains("web/small"))
+        assertThat(new RedispatchedFailures()
+                        .excused(grown, server -> server.equals("web/small") ? weight : 100, Instant.EPOCH)
+                        .contains("web/small"))
                 .isEqualTo(excused);
     }
 }
