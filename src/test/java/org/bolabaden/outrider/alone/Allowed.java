@@ -80,14 +80,17 @@ enum Allowed {
         @Override
         boolean applies(History history, int server, double at) {
             Scenario scenario = history.round.scenario;
-            return scenario.version() == HaproxyVersion.V2_6
-                    && scenario.mode() == Scenario.Mode.FOLLOW
+            return scenario.mode() == Scenario.Mode.FOLLOW
                     && history.backend.check().form() == CheckForm.NONE
                     && scenario.kill()
                             .filter(kill -> kill.losesState() && kill.at() < at)
-                            .filter(kill -> history.samples(kill.at(), kill.at() + 2)
-                                    .anyMatch(
-                                            sample -> !sample.ours().get(server).up()))
+                            .filter(kill -> (scenario.version() == HaproxyVersion.V2_6
+                                            && isDown(history, server, kill.at(), kill.at() + 2))
+                                    || history.round.reloads.stream()
+                                            .anyMatch(reload -> reload.from() <= kill.at() + 0.5
+                                                    && reload.to() >= kill.at()
+                                                    && isDown(
+                                                            history, server, reload.from() - 0.5, reload.from() + 0.5)))
                             .isPresent();
         }
     },
@@ -153,6 +156,11 @@ enum Allowed {
     }
 
     abstract boolean applies(History history, int server, double at);
+
+    private static boolean isDown(History history, int server, double from, double to) {
+        return history.samples(from, to)
+                .anyMatch(sample -> !sample.ours().get(server).up());
+    }
 
     /** Whether a server that has recovered may still be out. */
     static boolean staysOut(History history, int server, double at) {

@@ -81,7 +81,14 @@ final class ForcedDownServers {
         ServerRef ref = server.ref();
         OwnChange change = changes.of(ref);
         boolean out = server.admin() == Admin.MAINT;
-        if (server.ready()) {
+        if (server.ready()
+                && change.down()
+                && now.admin() == Admin.DRAIN
+                && now.operational() == 0
+                && !now.checkEnabled()) {
+            // No check will end this hold when the operator's drain ends, so it stays on record.
+            changes.setDown(ref, !exclusive);
+        } else if (server.ready()) {
             // A dead last server is left to HAProxy's check. In a rendered file, ours may still bring it back.
             changes.setDown(
                     ref, !exclusive && changes.isRendered(ref) && server.is(Order.SERVE_AS_IF_UP) && now.checkedDown());

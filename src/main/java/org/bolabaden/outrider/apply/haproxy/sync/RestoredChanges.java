@@ -12,6 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
  * Recognises Outrider's changes in a worker that it has not watched: those of a killed process, and those that a
@@ -96,15 +97,27 @@ final class RestoredChanges {
                     changes.adoptWeight(server);
                     everLowered.add(server.ref());
                 });
+        // HAProxy may have ended a killed process's holds after a state file had saved them.
+        changes.handWritten().keySet().stream()
+                .filter(ref -> changes.of(ref).down())
+                .forEach(everHeld::add);
         for (ServerRef ref : everHeld) {
             ServerState last = before.get(ref);
             // No health check would end this hold.
             if (last != null
                     && last.operational() != 0
-                    && found.server(ref).filter(ServerState::markedDown).isPresent()) {
+                    && found.server(ref)
+                            .filter(RestoredChanges::isDownWithoutCheck)
+                            .isPresent()) {
                 changes.setDown(ref, true);
             }
         }
+    }
+
+    /** The operator may have drained the server too. */
+    private static boolean isDownWithoutCheck(ServerState now) {
+        return now.markedDown()
+                || (now.admin() == Admin.DRAIN && now.operational() == 0 && !now.checkEnabled() && !now.agentEnabled());
     }
 
     private boolean hadTheMark(ServerState server) {

@@ -139,6 +139,23 @@ class WholePoolWeightsTest {
     }
 
     @Test
+    void anOldStateFileDoesNotKeepOutAServerThatTheOperatorHadDrainedToo() throws Exception {
+        startWithASlowServer(HaproxyVersion.V2_6);
+        pool.apply(Plans.service("pool").ready(HOST, 1).ready(HOST, 2).maint(HOST, 3));
+        pool.haproxy.byHand("set server pool/three state drain");
+        pool.saveStates();
+        pool.haproxy.byHand("set server pool/three state ready");
+        pool.apply(healthy());
+        pool.reload();
+        pool.apply(healthy());
+
+        pool.haproxy.byHand("set server pool/three state ready");
+        pool.apply(healthy());
+
+        assertThat(pool.haproxy.server("pool", "three").serving()).isTrue();
+    }
+
+    @Test
     void aRecentHaproxyUndoesThemByItself() throws IOException {
         startWithASlowServer(HaproxyVersion.V3_2);
 
