@@ -4,7 +4,7 @@
 
 for part in traefik directory files containers uninstall; do
     # shellcheck source=/dev/null
-    . "$(dirname "${BASH_SOURCE[0]}")/beside/$part.sh"
+    . "${BASH_SOURCE[0]%/*}/beside/$part.sh"
 done
 
 is_beside() { [[ " ${SETTINGS[PROFILES]:-} " == *" beside "* ]]; }

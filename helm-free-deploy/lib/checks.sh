@@ -6,7 +6,7 @@
 OLDEST_COMPOSE=2.22
 
 # shellcheck source=/dev/null
-. "$(dirname "${BASH_SOURCE[0]}")/firewall.sh"
+. "${BASH_SOURCE[0]%/*}/firewall.sh"
 
 check_host() {
     check_docker

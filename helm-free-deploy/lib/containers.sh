@@ -5,9 +5,9 @@
 unset COMPOSE_FILE COMPOSE_PROFILES COMPOSE_PROJECT_NAME
 
 # shellcheck source=/dev/null
-. "$(dirname "${BASH_SOURCE[0]}")/images.sh"
+. "${BASH_SOURCE[0]%/*}/images.sh"
 # shellcheck source=/dev/null
-. "$(dirname "${BASH_SOURCE[0]}")/overrides.sh"
+. "${BASH_SOURCE[0]%/*}/overrides.sh"
 
 # Prints a Compose file that gives Traefik the names of the host's /etc/hosts. Docker copies that file only for a container without
 # extra_hosts. Lists that block names by 0.0.0.0 are left out.

@@ -56,7 +56,7 @@ put() { # MODE OWNER PATH
     changed "$path"
     if [ "$LOADED" = no ]; then TOUCHED[$3]=yes; fi
     if writing; then
-        mkdir -p "${path%/*}"
+        if [ ! -d "${path%/*}" ]; then mkdir -p "${path%/*}"; fi
         if [ "$LOADED" = no ]; then echo "$3" >>"$(unfinished)"; fi
         draft=$(mktemp)
         printf '%s' "$next" >"$draft"

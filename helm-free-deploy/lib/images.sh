@@ -3,7 +3,7 @@
 
 for part in capacity choice pulls build; do
     # shellcheck source=/dev/null
-    . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
+    . "${BASH_SOURCE[0]%/*}/$part.sh"
 done
 
 SOURCES_LABEL=org.bolabaden.outrider.sources

@@ -3,7 +3,7 @@
 # with redis-cli. Sourced by bootstrap.sh, node.sh and upgrade.sh.
 
 # shellcheck source=/dev/null
-. "$(dirname "${BASH_SOURCE[0]}")/sentinels.sh"
+. "${BASH_SOURCE[0]%/*}/sentinels.sh"
 
 # Succeeds if Redis' data directory has any file besides redis.conf.
 redis_has_run() { [ -n "$(find "$ROOT${SETTINGS[BOLABADEN_STATE]}/redis" -mindepth 1 ! -name redis.conf -print -quit 2>/dev/null)" ]; }

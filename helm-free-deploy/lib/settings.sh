@@ -9,7 +9,7 @@ declare -A SETTINGS=()
 
 for part in bundle yaml addresses certificates features options beside gateway entry-points renaming guard; do
     # shellcheck source=/dev/null
-    . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
+    . "${BASH_SOURCE[0]%/*}/$part.sh"
 done
 
 default_of() { # KEY
@@ -168,7 +168,10 @@ logs_go_to() { [[ ${SETTINGS[LOKI_URL]} == "http://$(before_port "$1"):3100/"* ]
 
 loki_host() { before_port "$(loki_address)"; }
 
-first_address() { sed 's/ .*//; s/.*=//' <<<"${SETTINGS[NODES]}"; }
+first_address() {
+    local first=${SETTINGS[NODES]%% *}
+    echo "${first##*=}"
+}
 
 # peers_token and redis_password are the same on all nodes. The first node of NODES generates them, and the others get copies.
 makes_shared_secrets() { [ "$(first_address)" = "${SETTINGS[NODE_ADDRESS]}" ]; }

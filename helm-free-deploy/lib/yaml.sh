@@ -22,8 +22,8 @@ keys_of() { # TEXT
 declare -A YAML_TEXT=() YAML_KEYS=()
 
 read_yaml() { # FILE
-    local text
-    text=$(cat "$1" 2>/dev/null || true)
+    local text=''
+    if [ -f "$1" ] && [ -r "$1" ]; then text=$(<"$1"); fi
     if [ "$text" = "${YAML_TEXT[$1]:-}" ]; then return; fi
     YAML_TEXT[$1]=$text
     YAML_KEYS[$1]=$(keys_of "$text")
