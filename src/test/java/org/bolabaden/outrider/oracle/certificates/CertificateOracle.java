@@ -67,7 +67,7 @@ final class CertificateOracle {
             return compare(
                     directory,
                     round,
-                    beside.submit(() -> askOneTraefik(directory.resolve("traefik"), round)),
+                    beside.submit(() -> askOneTraefik(directory.resolve("traefik"), round, 1)),
                     patience);
         } catch (ExecutionException | InterruptedException failed) {
             throw new AssertionError("the one Traefik gave no result for " + round, failed);
@@ -110,7 +110,8 @@ final class CertificateOracle {
     }
 
     /** Waits until Traefik shows each site's certificate, or has logged that its order has failed. */
-    private static Set<String> askOneTraefik(Path directory, CertificateRound round) throws IOException {
+    private static Set<String> askOneTraefik(Path directory, CertificateRound round, int attemptsLeft)
+            throws IOException {
         Set<String> shown = new HashSet<>();
         try (CertificateWorld world = new CertificateWorld(directory, round, 1)) {
             world.startOneTraefik();
@@ -132,6 +133,10 @@ final class CertificateOracle {
                                 .as("the one Traefik's orders")
                                 .allMatch(site -> shown.containsAll(site.names()));
                     });
+            // Pebble can give one number to the accounts of two resolvers that register at the same moment.
+            if (attemptsLeft > 0 && world.fleet.node(1).traefik().log().contains("Error saving account")) {
+                return askOneTraefik(directory.resolveSibling("traefik" + attemptsLeft), round, attemptsLeft - 1);
+            }
         }
         return shown;
     }
