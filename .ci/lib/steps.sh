@@ -64,7 +64,7 @@ test_jdk_channels() {
 
 # Where the native executable passes all black-box tests, the JVM build gets those that cover what differs.
 test_jvm_beside_native() {
-    test_stage jvm black_box -Dgroups=both -Doutrider.oracle.small=true
+    test_stage jvm black_box -Dgroups=both
 }
 
 # A shallow clone cannot build the earlier releases. The summary then names their tests as skipped.
@@ -102,12 +102,13 @@ is_current() { # FILE SOURCE...
     [ -e "$1" ] && [ -z "$(find "${@:2}" pom.xml -newer "$1" -print -quit)" ]
 }
 
-# The packages of whole nodes have the long classes. They start at once, in processes of their own, so that at most three of them run together.
+# The packages of whole nodes have the long classes. They start at once, in processes of their own, so that at most two of them run together.
+# A fleet that waits for a processor goes on polling, so more at a time cost more in all.
 test_native() {
     local whole_nodes='%regex[.*/outrider/(damage|deployment|endtoend|oracle|released)/.*IT.class]' name again=()
-    local run=(black_box -Doutrider.artefact=native -Doutrider.test.processes=3)
-    begin fleets "${run[@]}" -Dit.test="$whole_nodes,!OracleIT,!PlantedFaultsIT" -Doutrider.test.run=fleets
-    attempt native "${run[@]}" -Dit.test="*IT,!$whole_nodes" || again+=(native)
+    local run=(black_box -Doutrider.artefact=native)
+    begin fleets "${run[@]}" -Dit.test="$whole_nodes,!OracleIT,!PlantedFaultsIT" -Doutrider.test.run=fleets -Doutrider.test.processes=2
+    attempt native "${run[@]}" -Dit.test="*IT,!$whole_nodes" -Doutrider.test.processes=3 || again+=(native)
     attempt fleets await fleets || again+=(fleets)
     for name in "${again[@]}"; do repeat_if_late "$name" "${run[@]}"; done
     # These fleets read hundreds of routers each second. Beside other tests they live ten times as long, and cost twice as much.

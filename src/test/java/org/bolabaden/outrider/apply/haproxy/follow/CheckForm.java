@@ -102,7 +102,7 @@ record CheckForm(boolean copied, String since, String lines, String options) {
     }
 
     String sections(String backend, int port) {
-        return "defaults; %s; timeout check 20s; server one 127.0.0.1:PORT check inter 200ms %s;"
+        return "defaults; %s; timeout check 20s; server one 127.0.0.1:PORT check inter 800ms %s;"
                 .formatted(lines.contains("BACKEND") ? lines : "BACKEND; " + lines, options)
                 .replace("BACKEND", "backend " + backend)
                 .replace("PORT", Integer.toString(port))

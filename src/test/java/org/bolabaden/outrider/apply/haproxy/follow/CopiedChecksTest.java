@@ -119,6 +119,9 @@ class CopiedChecksTest {
                 .as("the forms that are wrongly copied or left out")
                 .isEmpty();
         List<Compared> copied = all.stream().filter(one -> one.form.copied()).toList();
+        all.stream()
+                .filter(one -> !one.form.copied())
+                .forEach(one -> haproxy.byHand("disable health " + one.backend + "/one"));
 
         for (String response :
                 List.of("200 all is fine", "203 broken", "302 moved", "404 missing", "503 all is fine")) {
