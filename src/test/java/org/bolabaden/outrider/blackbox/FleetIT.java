@@ -143,7 +143,7 @@ class FleetIT {
         sidecar(2)
                 .awaitEvent(
                         "peers_disagree",
-                        event -> event.path("reason").asText().contains("node1 sees backends on node3 up"));
+                        event -> event.path("reason").asText().contains("node1 sees backends on node3 as up"));
         assertThat(sidecar(1).get("/metrics", "text/plain").body())
                 .contains("outrider_peer_disagreements{peer=\"node2\",} 1.0");
         await().atMost(SOON).until(() -> !peer(1, 2).path("sees").path("node3").asBoolean(true));

@@ -96,7 +96,7 @@ class ViewDifferencesTest {
         look(one(siteDown), two(ALL_UP), Duration.ofSeconds(10));
 
         assertThat(told()).containsExactly("peers_disagree");
-        assertThat(events.getFirst().reason().orElseThrow()).contains("node2 sees backends on node3 up");
+        assertThat(events.getFirst().reason().orElseThrow()).contains("node2 sees backends on node3 as up");
     }
 
     @Test
