@@ -39,6 +39,14 @@ class ExcusesTest {
     }
 
     @Test
+    void aStartingTraefikIsExcusedForThreeSecondsAfterItListens() {
+        of(at(6_000, "404"), at(8_900, "404")).lostNothingButAtTheEdgeOf(RESTARTED, "site");
+
+        assertThatThrownBy(() -> of(at(6_000, "404"), at(9_100, "404")).lostNothingButAtTheEdgeOf(RESTARTED, "site"))
+                .isInstanceOf(AssertionError.class);
+    }
+
+    @Test
     void aStartingTraefikMayRedirectOnlyPlainHttp() {
         of(new Request(2_100, 5, "http://example.org/site", ADDRESS, 0, "301"))
                 .lostNothingButAtTheEdgeOf(RESTARTED, "site");

@@ -24,7 +24,7 @@ public record Outcome(
         Duration convergence,
         List<Request> visits,
         long lostWrites) {
-    // From the start of Traefik's process to its first good answer. It listens only for the last part of that time.
+    // From Traefik's first answer to its first good one. Until it listens, clients go to another node.
     private static final long EDGE_MILLIS = 3_000;
     // A check every 2 s finds a silent node within 3.3 s. The rest is for Traefik's file and for a busy machine.
     private static final long SILENCE_MILLIS = 5_000;
@@ -125,9 +125,17 @@ public record Outcome(
     private boolean cameTooEarly(Request visit, VisitedEdge started, long since) {
         return visit.address().equals(started.address())
                 && visit.began() >= since
-                && visit.began() <= since + EDGE_MILLIS
+                && visit.began() <= listening(started, since) + EDGE_MILLIS
                 && isAnswerWithoutFiles(visit)
                 && visits.stream().noneMatch(earlier -> earlier.began() >= since && wasServedBefore(earlier, visit));
+    }
+
+    private long listening(VisitedEdge started, long since) {
+        return visits.stream()
+                .filter(visit -> !visit.isWrite() && visit.address().equals(started.address()) && visit.began() >= since)
+                .mapToLong(Request::began)
+                .min()
+                .orElse(since);
     }
 
     private static boolean isAnswerWithoutFiles(Request visit) {
