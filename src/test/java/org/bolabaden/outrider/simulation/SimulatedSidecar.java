@@ -326,7 +326,7 @@ public final class SimulatedSidecar {
         OutputStage.Wanted now = wanted.get();
         statuses = outputs.apply(
                 now.settings().templates(),
-                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), LocalTraefikModel.NOBODY),
+                TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), LocalTraefikModel.EMPTY),
                 Outputs.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 /** The Traefik on this node, as far as Outrider's files for it depend on its routers from other sources. */
 public interface LocalTraefikModel {
     /** A Traefik that has no routers from other sources. */
-    LocalTraefikModel NOBODY = new LocalTraefikModel() {
+    LocalTraefikModel EMPTY = new LocalTraefikModel() {
         @Override
         public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
             return TraefikRouters.ALONE;
