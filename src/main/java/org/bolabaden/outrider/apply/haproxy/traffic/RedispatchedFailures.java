@@ -1,13 +1,14 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -31,8 +32,14 @@ final class RedispatchedFailures {
     private final Map<String, Instant> redispatchedAt = new HashMap<>();
     private final Map<String, Double> failedShares = new HashMap<>();
 
+    /** What does not count of a reading with errors. */
+    enum Excuse {
+        ERRORS,
+        ERRORS_AND_LATENCY
+    }
+
     /** Takes the growth of the counters by {@code backend/server}, and returns the servers whose latest errors may not be their own. */
-    Set<String> excused(Map<String, HttpCounters> grown, ToLongFunction<String> weight, Instant now) {
+    Map<String, Excuse> excused(Map<String, HttpCounters> grown, ToLongFunction<String> weight, Instant now) {
         redispatchedAt.values().removeIf(at -> Duration.between(at, now).abs().compareTo(ONE_REQUEST) > 0);
         Map<String, List<String>> backends =
                 grown.keySet().stream().collect(Collectors.groupingBy(RedispatchedFailures::backend));
@@ -42,7 +49,7 @@ final class RedispatchedFailures {
                 redispatchedAt.put(server, now);
             }
         });
-        Set<String> excused = new HashSet<>();
+        Map<String, Excuse> excused = new HashMap<>();
         backends.forEach((backend, servers) -> {
             double share = failedShare(backend, servers.stream().map(grown::get).toList());
             List<String> handingOn = servers.stream()
@@ -50,16 +57,21 @@ final class RedispatchedFailures {
                     .sorted(Comparator.comparingLong(weight).reversed())
                     .limit(2)
                     .toList();
-            servers.stream()
-                    .filter(server -> handingOn.stream()
-                            .anyMatch(peer -> !peer.equals(server)
-                                    && share
-                                            < (LITTLE_WEIGHT * weight.applyAsLong(server) < weight.applyAsLong(peer)
-                                                    ? MOST
-                                                    : USUAL_SHARE)))
-                    .forEach(excused::add);
+            servers.forEach(server -> handingOn.stream()
+                    .filter(peer -> !peer.equals(server))
+                    .findFirst()
+                    .flatMap(peer -> excuse(weight.applyAsLong(server), weight.applyAsLong(peer), share))
+                    .ifPresent(excuse -> excused.put(server, excuse)));
         });
         return excused;
+    }
+
+    private static Optional<Excuse> excuse(long weight, long peersWeight, double failedShare) {
+        if (failedShare >= (LITTLE_WEIGHT * weight < peersWeight ? MOST : USUAL_SHARE)) {
+            return Optional.empty();
+        }
+        // Servers of similar weight get a similar share of these requests, so their latencies stay comparable.
+        return Optional.of(2 * weight < peersWeight ? Excuse.ERRORS_AND_LATENCY : Excuse.ERRORS);
     }
 
     private static String backend(String server) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Published;
@@ -31,7 +31,7 @@ final class ServerResponses {
             Instant at) {
         Map<BackendId, ResponseCounts> byBackend = new HashMap<>();
         Map<String, ResponseCounts> totals = new HashMap<>();
-        Set<String> excused = redispatched.excused(
+        Map<String, RedispatchedFailures.Excuse> excused = redispatched.excused(
                 grown(earlier, now),
                 server -> now.getOrDefault(server, ServerCounters.NONE).weight(),
                 at);
@@ -43,11 +43,12 @@ final class ServerResponses {
                 ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
                 ResponseCounts total =
                         counters.addTo(old, anew ? ServerCounters.NONE : before, HopNames.isOne(server), threadGroups);
-                if (excused.contains(server)
+                if (excused.containsKey(server)
                         && (total.failed() > old.failed()
                                 || total.times().rejections() > old.times().rejections())) {
+                    boolean timed = excused.get(server) == RedispatchedFailures.Excuse.ERRORS;
                     total = new ResponseCounts(
-                            total.answered(), old.failed(), total.abandoned(), total.waiting(), old.times());
+                            total.answered(), old.failed(), total.abandoned(), total.waiting(), (timed ? total : old).times());
                 }
                 if (total.answered() > old.answered()) {
                     listener.answered(backend, lastAt);

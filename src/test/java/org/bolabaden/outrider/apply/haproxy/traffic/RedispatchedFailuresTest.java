@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RedispatchedFailuresTest {
     @ParameterizedTest
-    @CsvSource({"4, 4, 100, true", "0, 4, 9, false", "50, 50, 100, false", "50, 50, 9, true", "200, 200, 9, false"})
+    @CsvSource({"4, 4, 100, ERRORS", "4, 4, 50, ERRORS", "4, 4, 40, ERRORS_AND_LATENCY", "0, 4, 9,", "50, 50, 100,", "50, 50, 9, ERRORS_AND_LATENCY", "200, 200, 9,"})
     void aFewRequestsThatAPeerHandedOnDoNotCountAgainstTheLastServer(
-            int handedOn, int failed, int weight, boolean excused) {
+            int handedOn, int failed, int weight, RedispatchedFailures.Excuse excused) {
         Map<String, HttpCounters> grown = Map.of(
                 "web/large", new HttpCounters(100 + handedOn, handedOn, handedOn, 0, 100, 0, 0, 0),
                 "web/small", new HttpCounters(2 * failed, failed, failed, 0, 0, failed, 0, 0),
@@ -19,7 +19,7 @@ class RedispatchedFailuresTest {
 
         assertThat(new RedispatchedFailures()
                         .excused(grown, server -> server.equals("web/small") ? weight : 100, Instant.EPOCH)
-                        .contains("web/small"))
+                        .get("web/small"))
                 .isEqualTo(excused);
     }
 }
