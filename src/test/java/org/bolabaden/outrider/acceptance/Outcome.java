@@ -132,7 +132,8 @@ public record Outcome(
 
     private long listening(VisitedEdge started, long since) {
         return visits.stream()
-                .filter(visit -> !visit.isWrite() && visit.address().equals(started.address()) && visit.began() >= since)
+                .filter(visit ->
+                        !visit.isWrite() && visit.address().equals(started.address()) && visit.began() >= since)
                 .mapToLong(Request::began)
                 .min()
                 .orElse(since);

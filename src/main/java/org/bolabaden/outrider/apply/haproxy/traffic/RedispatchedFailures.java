@@ -1,14 +1,12 @@
 package org.bolabaden.outrider.apply.haproxy.traffic;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-
 import java.util.List;
 import java.util.Map;
-
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 

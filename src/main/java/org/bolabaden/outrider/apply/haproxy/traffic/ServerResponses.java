@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-
 import org.bolabaden.outrider.config.registry.routes.HopNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Published;
@@ -48,7 +47,11 @@ final class ServerResponses {
                                 || total.times().rejections() > old.times().rejections())) {
                     boolean timed = excused.get(server) == RedispatchedFailures.Excuse.ERRORS;
                     total = new ResponseCounts(
-                            total.answered(), old.failed(), total.abandoned(), total.waiting(), (timed ? total : old).times());
+                            total.answered(),
+                            old.failed(),
+                            total.abandoned(),
+                            total.waiting(),
+                            (timed ? total : old).times());
                 }
                 if (total.answered() > old.answered()) {
                     listener.answered(backend, lastAt);

@@ -9,7 +9,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RedispatchedFailuresTest {
     @ParameterizedTest
-    @CsvSource({"4, 4, 100, ERRORS", "4, 4, 50, ERRORS", "4, 4, 40, ERRORS_AND_LATENCY", "0, 4, 9,", "50, 50, 100,", "50, 50, 9, ERRORS_AND_LATENCY", "200, 200, 9,"})
+    @CsvSource({
+        "4, 4, 100, ERRORS",
+        "4, 4, 50, ERRORS",
+        "4, 4, 40, ERRORS_AND_LATENCY",
+        "0, 4, 9,",
+        "50, 50, 100,",
+        "50, 50, 9, ERRORS_AND_LATENCY",
+        "200, 200, 9,"
+    })
     void aFewRequestsThatAPeerHandedOnDoNotCountAgainstTheLastServer(
             int handedOn, int failed, int weight, RedispatchedFailures.Excuse excused) {
         Map<String, HttpCounters> grown = Map.of(
