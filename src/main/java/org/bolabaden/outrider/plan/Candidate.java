@@ -97,7 +97,7 @@ record Candidate(PoolFacts pool, Backend backend, Status status) {
 
     String evidence() {
         if (PlanInput.isProxyItself(pool.service(), backend)) {
-            return "HAProxy itself listens there, so that it would connect to itself";
+            return "HAProxy itself listens at this address, so it would connect to itself";
         }
         return pool.input()
                 .ejection(backend)

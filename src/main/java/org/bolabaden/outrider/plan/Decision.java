@@ -51,7 +51,7 @@ record Decision(Candidate server, ServerRule rule) {
         PoolFacts pool = server.pool();
         ServerPlan out = plan(Admin.MAINT, ServerHandling.out(server), finding());
         if (pool.panic().isPresent() && server.backend().local() && pool.peerServes()) {
-            out = out.because("panic, but a peer that is up serves");
+            out = out.because("stays out despite panic mode, because a healthy remote backend serves");
         }
         return pool.drains().isDrained(server.backend())
                 ? out.because(server.drain().orElse(""))

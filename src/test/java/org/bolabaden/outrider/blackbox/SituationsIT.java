@@ -325,7 +325,7 @@ class SituationsIT {
         reader.awaits("All checks pass; 3 sites are not verified");
 
         nodes.getFirst().services("version: 1\nhttp: [\n");
-        reader.findsOnTop("trouble", "3 sites are not verified; an earlier services.yaml runs")
+        reader.findsOnTop("trouble", "3 sites are not verified; an earlier services.yaml is still in use")
                 .reads("#troubles", "services.yaml:");
 
         nodes.getFirst().services(registry(site("www", 1)));

@@ -89,7 +89,7 @@ class PanicThresholdTest {
                 new Situation().panicBelow(60).down(HERE, TWO, THREE).up(ONE);
 
         assertThat(situation.server(HERE).admin()).isEqualTo(Admin.MAINT);
-        assertThat(situation.server(HERE).reason()).contains("a peer that is up serves");
+        assertThat(situation.server(HERE).reason()).contains("a healthy remote backend serves");
         assertThat(situation.server(TWO).serving()).isTrue();
     }
 

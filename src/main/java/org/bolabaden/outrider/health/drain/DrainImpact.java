@@ -88,7 +88,7 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
         List<String> said = new ArrayList<>();
         if (!primaries.isEmpty()) {
             said.add(join(primaries) + (primaries.size() == 1 ? " is the primary" : " are primaries")
-                    + ": promote another one first (--move-primary does it where sentinels follow it)");
+                    + ": promote another one first (--move-primary does this for Redis with Sentinel)");
         }
         if (!unserved.isEmpty()) {
             said.add("no other backend is healthy for " + join(unserved));

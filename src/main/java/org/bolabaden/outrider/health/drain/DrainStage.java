@@ -62,7 +62,7 @@ public final class DrainStage implements RetriedWrite {
         this.others = others;
         this.events = events;
         this.clock = clock;
-        this.stateWriter = new StateWriter(events, "a restart now would not know what is drained");
+        this.stateWriter = new StateWriter(events, "a restart now would forget what is drained");
         this.held = new TimedDrains(read(), steps.get());
     }
 

@@ -217,7 +217,7 @@ final class OutlierDetector {
         RequestOutcomes own = recent.since(trial.since(), Set.of(backend));
         RequestOutcomes others = recent.since(trial.since(), trusted);
         if (Trial.convicts(own, others) && !now.isBefore(trial.since().plus(GRACE))) {
-            String evidence = own + ", at the other copies " + others.bad() + " of " + others.requests();
+            String evidence = own + ", while the other copies failed " + others.bad() + " of " + others.requests();
             return Optional.of(new Ejection(now, trial.ejections() + 1, false, evidence));
         }
         if (Trial.blamesTheRequests(others)) {

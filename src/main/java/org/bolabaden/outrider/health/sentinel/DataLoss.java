@@ -9,6 +9,6 @@ public record DataLoss(ServiceName service, Endpoint primary, Instant at, long k
     /** Describes the data loss in one line for operators. */
     public String reason() {
         return "the primary " + primary + " restarted and lost data: it had " + keysBefore + " keys and has "
-                + keysAfter + ", and its replicas copy that";
+                + keysAfter + ", and the loss spreads to its replicas";
     }
 }

@@ -277,7 +277,7 @@ public final class PrimaryStage implements Stage, CauseSource {
                     .filter(one -> one.service().equals(service) && one.source() instanceof PrimarySource.Sentinels)
                     .findFirst();
             if (watch.isEmpty()) {
-                return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels follow " + service);
+                return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels are configured for " + service);
             }
             Optional<Endpoint> old = offeredAt(watch.get(), leaving);
             if (old.isEmpty()) {

@@ -30,9 +30,9 @@ record BackendVerdictRules(
             FailureReason.PRIMARY_IN_READ_POOL,
             "it is the primary, and this service is for its replicas",
             FailureReason.STANDBY,
-            "it is a standby: it answers, and the check asks for another role",
+            "it is a standby: it answers, but the check expects another role",
             FailureReason.STANDBY_IN_HAPROXY,
-            "it is a standby: it answers, and HAProxy's check asks for another role",
+            "it is a standby: it answers, but HAProxy's check expects another role",
             FailureReason.MAINTENANCE_IN_HAPROXY,
             "it is in maintenance in HAProxy",
             FailureReason.STOPPING,
@@ -40,7 +40,7 @@ record BackendVerdictRules(
             FailureReason.STARTING,
             "its container is starting",
             FailureReason.ONE_OFF,
-            "a container of 'docker compose run' has its labels, and would get clients");
+            "a one-off container of 'docker compose run' has the same labels, and would receive traffic");
 
     BackendVerdict at(Instant now) {
         BackendVerdict was = before.verdict();

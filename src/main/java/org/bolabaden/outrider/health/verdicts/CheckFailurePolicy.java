@@ -35,7 +35,7 @@ record CheckFailurePolicy(boolean proven, Optional<Check> check) {
     /** Says in one line what the check asked, what came back, and what to configure instead. */
     String remedy(FailureReason failure) {
         String asked = check.map(CheckFailurePolicy::question).orElse("it") + ": " + failure;
-        return asked + ". Write a check that fits into services.yaml: "
+        return asked + ". Set a suitable check in services.yaml: "
                 + switch (failure.kind().word()) {
                     case "status" ->
                         "\"check: {path: /…}\" with a page that answers 200, or \"check: {expect: {status: "
@@ -43,7 +43,7 @@ record CheckFailurePolicy(boolean proven, Optional<Check> check) {
                     case "response_timeout" -> "\"check: {timeout: 5s}\", or \"check: {type: tcp}\"";
                     case "protocol", "reset", "tls" ->
                         "\"url: https://…\" for a backend that speaks TLS, or \"check: {type: tcp}\"";
-                    default -> "what it answers, or \"check: {type: tcp}\"";
+                    default -> "one that expects the backend's actual response, or \"check: {type: tcp}\"";
                 };
     }
 

@@ -124,7 +124,7 @@ final class WeightedServer {
                 .filter(_ -> comparable && backlog > (lowered.isPresent() ? BACKLOG / 2 : BACKLOG))
                 .map(floor -> new WeightShare(
                         new Percent(Math.clamp(floor.points(), BACKLOG_PERCENT, 99)),
-                        "more requests wait there than at the others"));
+                        "it has more pending requests than the other servers"));
     }
 
     /** A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make queues come and go. */
@@ -163,7 +163,7 @@ final class WeightedServer {
     private String why(ServerCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
             return suspicion
-                    .map(evidence -> "on trial, since " + evidence)
+                    .map(evidence -> "on trial for ejection, because " + evidence)
                     .orElseGet(() -> failuresBeside(cost.peers()));
         }
         return slow && cost.deserved() < 1
@@ -195,7 +195,7 @@ final class WeightedServer {
     }
 
     private String failuresBeside(PoolSums peers) {
-        return Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, at the others "
+        return Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, while the others fail "
                 + Math.round(100 * peers.failing()) + "%";
     }
 

@@ -42,16 +42,16 @@ final class DrainRequests {
     private static JsonNode parse(String body) {
         try {
             JsonNode root = JsonTrees.parse(body.isBlank() ? "{}" : body);
-            require(root.isObject(), "the body is no JSON object, " + EXPECTED);
+            require(root.isObject(), "the body is not a JSON object, " + EXPECTED);
             return root;
         } catch (JsonProcessingException notJson) {
-            throw new IllegalArgumentException("the body is no JSON, " + EXPECTED, notJson);
+            throw new IllegalArgumentException("the body is not valid JSON, " + EXPECTED, notJson);
         }
     }
 
     private static Optional<String> text(JsonNode root, String field) {
         boolean given = root.hasNonNull(field);
-        require(!given || root.path(field).isTextual(), "'" + field + "' is no text, " + EXPECTED);
+        require(!given || root.path(field).isTextual(), "'" + field + "' is not a string, " + EXPECTED);
         return given ? Optional.of(root.path(field).asText()) : Optional.empty();
     }
 

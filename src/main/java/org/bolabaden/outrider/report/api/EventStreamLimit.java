@@ -27,7 +27,7 @@ class EventStreamLimit {
         if (present.incrementAndGet() > MAX) {
             present.decrementAndGet();
             throw new ServiceUnavailableException(
-                    MAX + " clients follow the events already: close one, or read the list without following");
+                    MAX + " clients are already following the events: close one, or read the list without following");
         }
         return present::decrementAndGet;
     }

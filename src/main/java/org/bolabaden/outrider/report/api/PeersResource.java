@@ -131,7 +131,7 @@ public class PeersResource {
                 .flatMap(peer -> peer.view().stream())
                 .map(view -> view.toldAt(Instant.now()))
                 .findFirst()
-                .orElseThrow(() -> new NotFoundException("this sidecar does not reach the one that is asked for"));
+                .orElseThrow(() -> new NotFoundException("this sidecar cannot reach the requested node"));
     }
 
     private Written written(NodeReport view) {

@@ -79,7 +79,7 @@ class RequestFilter {
             refuse(
                     context,
                     MISDIRECTED,
-                    "the sidecar does not answer to this name: use its address or its node's name, or add the name to"
+                    "the sidecar rejects this Host header: use its address or its node's name, or add the name to"
                             + " api.hosts in watcher.yaml");
         } else if (!operator && !hasTrustedCertificate(request)) {
             refuse(context, FORBIDDEN, "this needs a client certificate of the CA in api.tls.client_ca_file");

@@ -29,7 +29,8 @@ public record ContainerProbeResult(Outcome outcome, String words) {
                         question.containers().stream().map(visit -> of(question, visit, SiteProbeClient.send(visit))))
                 .min(Comparator.comparing(ContainerProbeResult::outcome))
                 .orElse(new ContainerProbeResult(
-                        Outcome.UNKNOWN, "Traefik on this node has no container of it that Outrider may probe"));
+                        Outcome.UNKNOWN,
+                        "Traefik on this node has no container of this service that Outrider may probe"));
     }
 
     private static ContainerProbeResult of(Question question, SiteProbe visit, SiteProbeResult answer) {

@@ -41,15 +41,16 @@ final class EdgeCertificateFaults {
                 subject(certificate),
                 "The certificate for " + certificate.names().names().getFirst()
                         + (over ? " has expired" : " ends " + left),
-                "this node's proxy shows it, and it " + (over ? "has expired" : "should have been renewed by now"),
-                "Find out why it was not renewed: 'outrider certificates' for the fleet's, Traefik's log for its own.");
+                "this node's proxy shows this certificate, which "
+                        + (over ? "has expired" : "should have been renewed by now"),
+                "See 'outrider certificates' for why it was not renewed, or Traefik's log if Traefik requested it.");
     }
 
     private static CertificateFault ignored(String name) {
         return new CertificateFault(
                 "edge",
                 "The proxy does not show the certificate for " + name,
-                "Outrider has given it a valid one, and it shows another",
+                "Outrider supplied a valid certificate, but the proxy serves a different one",
                 "See that the proxy's user can read the keys (docs/reference/templates.md), and that no certificate of your own has that name.");
     }
 }

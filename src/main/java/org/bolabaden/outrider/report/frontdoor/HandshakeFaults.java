@@ -85,7 +85,7 @@ final class HandshakeFaults {
                 "untrusted",
                 "an untrusted certificate",
                 "the certificate that " + proxy + " shows is signed by "
-                        + quoted(leaf.getIssuerX500Principal().getName()) + ", which is no known CA",
+                        + quoted(leaf.getIssuerX500Principal().getName()) + ", which is not a known CA",
                 "Give " + proxy + " the whole chain of a public CA. If your clients trust"
                         + " this one, name it in health_checks.front_door.ca_file." + BEHIND_A_CDN,
                 false));

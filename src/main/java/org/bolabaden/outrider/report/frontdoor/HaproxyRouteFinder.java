@@ -138,6 +138,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
                                         host,
                                         Result.UNVERIFIED,
                                         "no client request was seen yet, and Outrider finds no port that leads to the backend",
-                                        "The next client verifies it. If there is no frontend for it, add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
+                                        "The next client request verifies the route. If the backend has no frontend,"
+                                                + " add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
     }
 }

@@ -81,7 +81,7 @@ final class KnownGoodProbes {
         if (visit.isDirect() && answer.hadNoConnection()) {
             // The checks of the container's port tell whether it is dead, sleeps, or is in a network of its own.
             return SiteProbeResult.without(
-                    Kind.NOT_SENT, "is not sent, since the container takes no connection from here");
+                    Kind.NOT_SENT, "is not sent, since Outrider cannot connect to the container");
         }
         if (way.is(Trait.DIRECT) && !answer.isGood() && answer.kind() != Kind.REFUSED) {
             return SiteProbeResult.without(Kind.NOT_SENT, answer.words());

@@ -82,7 +82,8 @@ final class ProxyRoutes {
                 ? unverified(
                         name,
                         "HAProxy has no backend for it",
-                        "Name its backend in haproxy.cfg like the service, or add a template for it to watcher.yaml.")
+                        "Name its backend in haproxy.cfg after the service,"
+                                + " or add a template for it to watcher.yaml.")
                 : ProxyRoute.pending(VerdictInput.HAPROXY, name, "");
     }
 

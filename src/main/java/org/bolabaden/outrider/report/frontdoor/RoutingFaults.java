@@ -38,7 +38,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
             return new StepFault(
                     RequestPathStep.ROUTER,
                     "catch_all",
-                    "a catch-all in the way",
+                    "a conflicting catch-all router",
                     router + " takes every connection at the entry point",
                     "Give that TCP router an entry point of its own.",
                     true);
@@ -46,7 +46,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
         return new StepFault(
                 RequestPathStep.ROUTER,
                 "catch_all",
-                "a catch-all in the way",
+                "a conflicting catch-all router",
                 router + " comes first with its priority of " + by.priority() + ", and gets the requests",
                 by.provider().equals("internal")
                         ? "That router is Traefik's own, for a redirection or the API. Serve the name at another entry point."
@@ -99,7 +99,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 RequestPathStep.ROUTER,
                 "not_written",
                 "no router in Traefik",
-                "Outrider has written none into " + file,
+                "Outrider has written no router for it to " + file,
                 "'outrider lint' and 'outrider discovered' say why.",
                 true);
     }

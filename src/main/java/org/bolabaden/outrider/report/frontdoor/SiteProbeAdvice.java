@@ -43,13 +43,15 @@ final class SiteProbeAdvice {
     static String toVerify(ProxyRoute way, SiteProbeResult answer) {
         if (answer.hadNoConnection()) {
             return "If " + way.proxy()
-                    + " listens there in a network of its own, run Outrider in that network, as with 'network_mode: host' for both.";
+                    + " listens in a separate network namespace, run Outrider in the same one,"
+                    + " for example with 'network_mode: host' for both.";
         }
         if (way.known().host().isEmpty()) {
             return "Connect with the service's own client, and read the server's log if that fails too.";
         }
         if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
-            return "The next client verifies it. So does 'hosts: [NAME]' in services.yaml, with the name that clients ask for.";
+            return "The next client request verifies the route. To have Outrider probe it, set 'hosts: [NAME]'"
+                    + " in services.yaml to the name that clients use.";
         }
         return "If clients get this too, read the application's log. Otherwise name a page that works, by the label 'outrider.check=/PAGE'"
                 + " or by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' disables the probes.";

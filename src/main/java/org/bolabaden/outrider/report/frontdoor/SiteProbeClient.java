@@ -52,7 +52,7 @@ final class SiteProbeClient {
     static SiteProbeResult send(SiteProbe visit) {
         SiteProbe.Terms terms = visit.terms();
         if (!terms.awake().isEmpty() && terms.awake().stream().noneMatch(SiteProbeClient::isOpen)) {
-            return SiteProbeResult.without(Kind.NOT_SENT, "is not sent, since the application may sleep");
+            return SiteProbeResult.without(Kind.NOT_SENT, "is not sent, since the application may be scaled to zero");
         }
         if (!terms.logins().isEmpty() && terms.logins().stream().noneMatch(SiteProbeClient::isDead)) {
             return SiteProbeResult.without(Kind.NOT_SENT, "is not sent, since the site requires authentication");

@@ -227,7 +227,8 @@ final class TraefikRouteFinder {
                     Optional.ofNullable(passedOn.get(passed.copies().name().toString()))
                             .map(loaded -> loaded
                                     ? ProxyRoute.spared(VerdictInput.TRAEFIK, name, host)
-                                    : withoutRouter(name, host, "Traefik has no router that passes " + host + " on"))
+                                    : withoutRouter(
+                                            name, host, "Traefik has no router for " + host + " (TLS passthrough)"))
                             .orElseGet(() -> ProxyRoute.pending(VerdictInput.TRAEFIK, name, host)));
         }
         boolean here = passed.byBackend().entrySet().stream()

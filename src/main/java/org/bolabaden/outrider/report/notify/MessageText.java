@@ -132,8 +132,8 @@ final class MessageText {
                 .filter(item -> item.kind() == MessageLine.Kind.BAD || item.kind() == MessageLine.Kind.STILL)
                 .count();
         if (message.open() > said) {
-            remarks.add(message.open() - said + " more reported before " + (message.open() - said == 1 ? "is" : "are")
-                    + " not over");
+            remarks.add(message.open() - said + " more from earlier alerts "
+                    + (message.open() - said == 1 ? "is" : "are") + " still unresolved");
         }
         message.heldBack()
                 .ifPresent(late -> remarks.add("delayed for " + duration(late)

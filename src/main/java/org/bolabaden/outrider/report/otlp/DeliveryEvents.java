@@ -32,7 +32,8 @@ final class DeliveryEvents {
                         () -> Event.warn("otlp_failed")
                                 .reason(
                                         signal + " cannot be delivered: " + why(delivery)
-                                                + "; see that otlp.endpoint and headers_file are right, and that it takes all of otlp.signals"));
+                                                + "; check otlp.endpoint and headers_file,"
+                                                + " and that the receiver accepts all of otlp.signals"));
             }
         });
     }

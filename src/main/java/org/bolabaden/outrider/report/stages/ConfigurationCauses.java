@@ -43,7 +43,7 @@ final class ConfigurationCauses {
             found.add(
                     CauseKind.REGISTRY,
                     stages.registry().error(),
-                    "an earlier services.yaml runs",
+                    "an earlier services.yaml is still in use",
                     "Correct the files: 'outrider lint' lists the errors.");
         }
         DistributionStatus distribution = stages.distribution().status();
@@ -60,8 +60,8 @@ final class ConfigurationCauses {
         found.add(
                 CauseKind.CONFLICT,
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
-                "two nodes edited services.yaml, and one edit is set aside",
-                "Merge it into the original, then delete it.");
+                "two nodes edited services.yaml, and one edit was saved to a separate file",
+                "Merge that file into the original, then delete it.");
         found.add(
                 CauseKind.UNREAD,
                 UnreadRegistry.of(stages.settings()),

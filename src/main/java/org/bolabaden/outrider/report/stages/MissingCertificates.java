@@ -63,7 +63,7 @@ record MissingCertificates(
         return new StepFault(
                 RequestPathStep.CERTIFICATE,
                 "order_failed",
-                lacks.test(host) ? "no certificate" : "a certificate whose request fails",
+                lacks.test(host) ? "no certificate" : "a failing certificate request",
                 "the certificate request failed on " + failure.node() + ": " + failure.reason(),
                 withMore(failure.remedy()),
                 false);
@@ -89,7 +89,8 @@ record MissingCertificates(
                 "not_ordered",
                 "no certificate",
                 order.state(),
-                "Let the nodes keep the zone's records, or import a certificate for the wildcard: docs/certificates.md shows both.",
+                "Let Outrider manage the zone's DNS records, or import a certificate for the wildcard:"
+                        + " docs/certificates.md shows both.",
                 false);
     }
 

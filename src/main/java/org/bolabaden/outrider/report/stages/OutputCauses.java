@@ -53,7 +53,7 @@ final class OutputCauses {
             case HELD ->
                 cause(
                         output,
-                        "has content that is not Outrider's",
+                        "has content that Outrider did not write",
                         "'outrider render --diff' shows what would be lost.");
             case REJECTED ->
                 cause(

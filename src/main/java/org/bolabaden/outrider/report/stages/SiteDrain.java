@@ -51,7 +51,8 @@ record SiteDrain(Stages stages, Service site) {
         if (site.isEmpty() && request.message().isPresent()) {
             throw new DrainRefusedException(
                     target,
-                    "only a site that Outrider's built-in templates route has a maintenance page; name such a site, or leave out --message");
+                    "only a site routed by Outrider's built-in templates has a maintenance page;"
+                            + " name such a site, or leave out --message");
         }
         return site;
     }
@@ -87,7 +88,8 @@ record SiteDrain(Stages stages, Service site) {
                 .distinct()
                 .filter(other -> !closed.contains(other))
                 .forEach(other -> warnings.accept(other
-                        + " leads to the same container, and stays open; drain it too if no client may reach that"));
+                        + " leads to the same container, and stays open;"
+                        + " drain it too to keep all clients out"));
         stages.discovery().routing().planned().passed().stream()
                 .filter(passed -> hosts.stream().anyMatch(passed::isCalled))
                 .forEach(passed -> warnings.accept("the TCP router of "

@@ -23,7 +23,7 @@ public enum CheckFault {
             "Give it more CPU ('docker stats' there shows its use), or certificates with ECDSA keys, which cost far less than RSA."),
     STALLED_TRAEFIK(
             "Traefik on %s is slow or hangs",
-            "Look at its use of CPU with 'docker stats' there. Give it more if it is at its limit, and else restart it.");
+            "Run 'docker stats' on that node. If Traefik is at its CPU limit, give it more. Otherwise restart it.");
 
     private final String title;
     private final String next;

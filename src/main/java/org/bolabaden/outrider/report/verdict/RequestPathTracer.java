@@ -195,7 +195,7 @@ public final class RequestPathTracer {
                 RequestPathStep.ROUTER,
                 to.serving()
                         ? "Outrider has not read Traefik's router for the name"
-                        : "it is tested only while a backend serves");
+                        : "not tested, because no backend is serving");
     }
 
     private StepResult hop(Destination to, Backend backend) {
@@ -242,7 +242,7 @@ public final class RequestPathTracer {
             return StepResult.passed(
                     RequestPathStep.CONTAINER,
                     to.isPassed()
-                            ? "its node offers it; TLS passthrough has no health checks"
+                            ? "its node announces the container; TLS passthrough has no health checks"
                             : "it passes its checks");
         }
         return StepResult.unknown(RequestPathStep.CONTAINER, to.failure().isPresent() ? NOT_REACHED : to.state());

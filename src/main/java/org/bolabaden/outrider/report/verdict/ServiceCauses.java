@@ -129,7 +129,7 @@ final class ServiceCauses {
                 service.name(),
                 Condition.DOWN,
                 service.name() + " is down",
-                effect + (others.isEmpty() ? "" : ", and with it " + words.services(others)),
+                effect + (others.isEmpty() ? "" : ", which also affects " + words.services(others)),
                 all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
                 all.stream()
                         .flatMap(backend -> names.ofContainer(backend).stream())
@@ -171,7 +171,7 @@ final class ServiceCauses {
                 CauseKind.PANIC,
                 service.name(),
                 Condition.TROUBLE,
-                service.name() + " is in panic",
+                service.name() + " is in panic mode",
                 "backends that are down get requests too",
                 why,
                 "Bring its backends back, or correct its check.",

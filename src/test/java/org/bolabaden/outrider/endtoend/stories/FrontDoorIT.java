@@ -159,7 +159,7 @@ class FrontDoorIT {
                   services: {parked: %s}
                 """.formatted(node.service("parked")));
 
-        awaitCause("shop.example.org has a catch-all in the way", "parked@file", "priority: 1");
+        awaitCause("shop.example.org has a conflicting catch-all router", "parked@file", "priority: 1");
         assertThat(visit(SHOP).container()).isEqualTo("parked");
     }
 }

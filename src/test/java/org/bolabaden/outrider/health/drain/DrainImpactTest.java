@@ -138,8 +138,8 @@ class DrainImpactTest {
                         .primaries())
                 .containsExactly(PRIMARY.id());
         assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), REPLICA.id()))
-                .hasToString("redis/node1:6379 is the primary: promote another one first (--move-primary does it where"
-                        + " sentinels follow it)");
+                .hasToString("redis/node1:6379 is the primary: promote another one first (--move-primary does this for"
+                        + " Redis with Sentinel)");
         assertThat(loss(NODE2, Drains.NONE, registry, PRIMARY.id(), REPLICA.id())
                         .isNothing())
                 .isTrue();

@@ -31,13 +31,13 @@ class DrainRequestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        nonsense                   | the body is no JSON
-        []                         | the body is no JSON object
+        nonsense                   | the body is not valid JSON
+        []                         | the body is not a JSON object
         {"reson": "x"}             | unknown field 'reson'
-        {"reason": 1}              | 'reason' is no text
+        {"reason": 1}              | 'reason' is not a string
         {"reason": "a\\nb"}        | the reason has a line break
         {"for": "soon"}            | 'for' is 'soon', expected a duration such as 30m
-        {"for": 30}                | 'for' is no text
+        {"for": 30}                | 'for' is not a string
         {"for": "0s"}              | the time is 0s, expected 1s to 365d
         {"for": "366d"}            | the time is 366d, expected 1s to 365d
         {"force": "yes"}           | 'force' is neither true nor false

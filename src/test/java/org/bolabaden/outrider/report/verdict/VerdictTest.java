@@ -214,7 +214,7 @@ class VerdictTest {
         assertThat(verdict.headline()).isEqualTo("2 sites are down: db and shop");
         assertThat(verdict.causes())
                 .extracting(Cause::sentence)
-                .containsExactly("db is down: no healthy backend, and with it 1 site");
+                .containsExactly("db is down: no healthy backend, which also affects 1 site");
     }
 
     @Test

@@ -98,7 +98,8 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
         // Adopt a lower epoch only if all Sentinels agree on it, as after a reinstall, when they count from 0 again.
         // With the old, higher epoch we would ignore their next failover.
         if (standing.epoch().after(named.epoch()) && !situation.unanimous(named)) {
-            return new FailoverDecision.Keep("named at epoch " + named.epoch() + ", offered at " + standing.epoch());
+            return new FailoverDecision.Keep("the sentinels name the primary at epoch " + named.epoch()
+                    + ", but Outrider already has epoch " + standing.epoch());
         }
         return new FailoverDecision.Confirm(named.epoch(), names(named));
     }

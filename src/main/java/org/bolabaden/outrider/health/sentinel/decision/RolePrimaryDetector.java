@@ -104,7 +104,7 @@ public record RolePrimaryDetector(
     public Primary primary() {
         Optional<Endpoint> present = standing.primary();
         if (present.isEmpty()) {
-            return new Primary.Unknown(serving, contested().orElse("the role master is on no backend, or on several"));
+            return new Primary.Unknown(serving, contested().orElse("no single backend reports the role master"));
         }
         BackendId backend = followed.listed().get(present.get());
         return backend == null

@@ -52,7 +52,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
     private FailoverRisk otherPassword(Endpoint server) {
         return new FailoverRisk(
                 "password " + server,
-                "the Redis at " + server + " has another password than the primary",
+                "the Redis at " + server + " has a different password from the primary",
                 "it refuses the credentials that " + primary
                         + " accepts, and the Sentinels use one password for all servers",
                 send(server, "CONFIG SET requirepass PASSWORD") + ", with the primary's password.");
@@ -92,7 +92,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                                         ? "it does not replicate " + primary
                                         : "Sentinel reports it as down at " + FailoverRisk.list(by))
                                 + server.reason()
-                                        .map(why -> "; asked by this node: " + why)
+                                        .map(why -> "; this node's check: " + why)
                                         .orElse(""),
                         "Read the log of that Redis, and restart it if it hangs.")
                 .about(known.followed().listed().get(at)));
@@ -161,7 +161,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                 refusing
                         ? "the primary " + primary
                                 + " rejects authentication attempts, as it does when a replica's masterauth is wrong or missing"
-                        : "it does not get connected to " + primary + ", which answers this node",
+                        : "it cannot connect to " + primary + ", which answers this node",
                 refusing
                         ? send(replica, "CONFIG SET masterauth PASSWORD") + ", with the primary's password."
                         : "Open " + primary + " to " + replica.host()

@@ -142,7 +142,7 @@ final class SentinelRisks {
         if (!view.names(primary)) {
             return Optional.of(new FailoverRisk(
                             "primary " + sentinel,
-                            "the Sentinel at " + sentinel + " monitors another server than the primary",
+                            "the Sentinel at " + sentinel + " monitors a server that is not the primary",
                             "it names " + view.address() + ", and the primary is " + primary,
                             "Stop that Sentinel, write " + primary.host() + " " + primary.port()
                                     + " into the line 'sentinel monitor' of its sentinel.conf, and start it.")

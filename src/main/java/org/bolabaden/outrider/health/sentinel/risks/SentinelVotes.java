@@ -89,7 +89,7 @@ record SentinelVotes(
             return Stream.of(new FailoverRisk(
                     "placement",
                     "too many Sentinels of " + followed.service() + " run on the primary's host",
-                    "without " + primary.host() + ", " + left + " of " + all + " are left, which is no majority",
+                    "without " + primary.host() + ", " + left + " of " + all + " are left, which is not a majority",
                     "Run each Sentinel on a host of its own."));
         }
         return Stream.concat(
@@ -144,7 +144,7 @@ record SentinelVotes(
         return Optional.of(new FailoverRisk(
                 "dead " + sentinel,
                 "the Sentinel at " + sentinel + " still counts Sentinels that are gone",
-                "with " + FailoverRisk.list(dead) + " it needs " + majority + " votes, and " + voters(all),
+                "counting " + FailoverRisk.list(dead) + ", it needs " + majority + " votes, and " + voters(all),
                 "Send 'SENTINEL RESET " + followed.master() + "' to " + sentinel
                         + ". Wait 30 s before you reset another Sentinel."));
     }

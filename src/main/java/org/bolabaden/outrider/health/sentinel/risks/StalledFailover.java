@@ -95,7 +95,7 @@ record StalledFailover(FailoverReadiness known) {
                                         + known.followed().master() + " quorum NUMBER'.")
                         : new Obstacle(
                                 "too few votes",
-                                count + "; a primary still answers " + FailoverRisk.list(content),
+                                count + "; a primary is still reachable from " + FailoverRisk.list(content),
                                 "Fix the network between this node and "
                                         + said.view().address() + "."));
     }
@@ -112,7 +112,7 @@ record StalledFailover(FailoverReadiness known) {
         return known.sentinelsThat(one -> one.lacksPrimary() && !one.callsPrimaryDown()).stream()
                 .findFirst()
                 .map(at -> new Obstacle(
-                        "the Sentinels still wait",
+                        "the Sentinels are still waiting",
                         "down-after-milliseconds is " + saidBy(at).timers().downAfterMillis() + " at " + at,
                         "To fail over sooner, send 'SENTINEL SET "
                                 + known.followed().master() + " down-after-milliseconds 2000' to each Sentinel."));
@@ -194,7 +194,7 @@ record StalledFailover(FailoverReadiness known) {
                 "Look for '-failover-abort' in their logs. 'SENTINEL FAILOVER "
                         + known.followed().master() + "' tries at once."
                         + (said.watched().isEmpty()
-                                ? " With the right +sentinel|replicas, Outrider tells whether a replica is eligible."
+                                ? " Grant Outrider's user +sentinel|replicas to see whether a replica is eligible."
                                 : ""));
     }
 }

@@ -25,7 +25,7 @@ final class PasswordlessServers implements Consumer<ConnectionTarget> {
         if (reported.size() < MAX && reported.add(target.address())) {
             events.emit(Event.info("login_not_needed")
                     .backend(target.address())
-                    .reason("it has no password, or not this user: Outrider"
+                    .reason("the server has no password or no such user, so Outrider"
                             + " connects without the configured credentials"));
         }
     }

@@ -248,7 +248,8 @@ final class SentinelSet {
             events.emit(Event.warn("sentinel_not_subscribed")
                     .backend(session.place().address())
                     .reason(why
-                            + "; it is asked every second instead, so that a failover is noticed later: give its user"
+                            + "; Outrider polls this Sentinel every second instead,"
+                            + " so a failover is noticed later: give Outrider's user"
                             + " allchannels and +psubscribe"));
         });
     }
@@ -261,7 +262,7 @@ final class SentinelSet {
                         .forEach(service -> events.emit(Event.warn("sentinel_primary_unresolved")
                                 .backend(session.place().address())
                                 .service(service.value())
-                                .reason("the name of its primary does not resolve there: look at that machine's name"
+                                .reason("this Sentinel cannot resolve its primary's name: look at that machine's name"
                                         + " server, or set 'sentinel announce-hostnames yes'"))));
     }
 
@@ -361,7 +362,7 @@ final class SentinelSet {
     Future<Void> failover(ServiceName service) {
         TrackedMaster about = followed.get(service);
         if (about == null) {
-            return Future.failedFuture("no sentinels follow " + service);
+            return Future.failedFuture("no sentinels are configured for " + service);
         }
         Future<Void> done = Future.failedFuture("no sentinel of " + service + " is connected");
         for (Member member : members.values()) {

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.report.stages.Stages;
 @ApplicationScoped
 public class PeerAuthentication {
     private static final String UNREADABLE =
-            "the sidecar cannot read peers.token_file, so it tells its peers nothing: look at its log";
+            "the sidecar cannot read peers.token_file, so it refuses its peers' requests: look at its log";
     private static final String REMEDY =
             "only the sidecars of the other nodes may read this, by the token of peers.token_file; to read it"
                     + " by hand, send 'Authorization: Bearer TOKEN'";

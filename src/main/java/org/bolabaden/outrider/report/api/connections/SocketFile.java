@@ -72,7 +72,7 @@ public record SocketFile(Path path, ServerSocketChannel channel, Object key) imp
         }
         int mode = (Integer) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS);
         if ((mode & KIND) != SOCKET) {
-            throw new IOException(path + " is there, and is no socket");
+            throw new IOException(path + " exists and is not a socket");
         }
         if (isAnswered(path)) {
             throw new IOException("another process listens on " + path);

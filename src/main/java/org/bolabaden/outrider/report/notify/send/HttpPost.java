@@ -45,7 +45,7 @@ final class HttpPost {
             return new Outcome.Delivered(words);
         }
         if (answer.status() >= 300 && answer.status() < 400) {
-            return Outcome.Failed.refused(words + "; redirects are not followed, expected the URL that they lead to");
+            return Outcome.Failed.refused(words + "; redirects are not followed, so configure the final URL");
         }
         return new Outcome.Failed(words, pause(answer), failure(answer.status()));
     }

@@ -43,7 +43,7 @@ final class SecretFiles {
     }
 
     private static URI parse(String text, Path file) throws IOException {
-        String fault = file + ": the first line is no http:// or https:// URL";
+        String fault = file + ": the first line is not an http:// or https:// URL";
         try {
             URI url = URI.create(text);
             if (url.getHost() == null || !Set.of("http", "https").contains(String.valueOf(url.getScheme()))) {

@@ -202,7 +202,7 @@ class FailoverRisksTest {
                 2,
                 peersOf(sentinel(2)));
 
-        assertOneRisk("too few votes", "still answers 10.8.0.1:26379, 10.8.0.3:26379");
+        assertOneRisk("too few votes", "still reachable from 10.8.0.1:26379, 10.8.0.3:26379");
     }
 
     @Test
@@ -297,7 +297,7 @@ class FailoverRisksTest {
     void aSentinelThatMonitorsLoopbackIsNamed() {
         says(sentinel(3), new MasterView(new Endpoint("127.0.0.1", 6380), Epoch.ZERO, Set.of()), 2, List.of());
 
-        assertOneRisk("10.8.0.3:26379 monitors another server", "write 10.8.0.1 6380");
+        assertOneRisk("10.8.0.3:26379 monitors a server that is not the primary", "write 10.8.0.1 6380");
     }
 
     @Test
@@ -353,7 +353,7 @@ class FailoverRisksTest {
     void aRemovedSentinelStillRaisesTheMajority() {
         says(sentinel(2), healthy(), 2, peersOf(sentinel(2), new SentinelFacts.Peer(id(4), sentinel(4), true)));
 
-        assertOneRisk("with 10.8.0.4:26379 it needs 3 votes", "'SENTINEL RESET cache'");
+        assertOneRisk("counting 10.8.0.4:26379, it needs 3 votes", "'SENTINEL RESET cache'");
     }
 
     @Test
@@ -398,7 +398,7 @@ class FailoverRisksTest {
     void aReplicaWithAnotherPasswordIsNamed() {
         stops(redis(3), "authentication failed (WRONGPASS): see that the password file has its password");
 
-        assertOneRisk("10.8.0.3:6380 has another password");
+        assertOneRisk("10.8.0.3:6380 has a different password");
     }
 
     @Test

@@ -231,7 +231,7 @@ class MessageSenderTest {
                 .endsWith("/missing: no such file");
         assertThat(deliver(new Receiver.Slack(new Address.InFile(secret("bad", "not a url s3cret"))))
                         .words())
-                .contains("no http:// or https:// URL")
+                .contains("not an http:// or https:// URL")
                 .doesNotContain("s3cret");
     }
 
