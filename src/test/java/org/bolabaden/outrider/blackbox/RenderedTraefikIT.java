@@ -168,7 +168,7 @@ class RenderedTraefikIT {
         sidecar.awaitEvent("router_held", event -> event.path("reason").asText().contains("middlewares: [auth@file]"));
         await().atMost(Sidecar.PATIENCE)
                 .until(() -> traefik.live("routers", "site.example.org").isEmpty());
-        assertThat(sidecar.get("/api/v1/status").body()).contains("is left to your router 'theirs@file'");
+        assertThat(sidecar.get("/api/v1/status").body()).contains("is reserved for your router 'theirs@file'");
 
         sidecar.services(services("").replace("aliases:", "middlewares: [auth@file]\n    aliases:"));
         sidecar.awaitEvent("router_released", event -> true);

@@ -77,7 +77,7 @@ class SteeringIT {
         assertThat(Artefact.runIn(directory, "status").out())
                 .contains(
                         "Steered in HAProxy: shop (backend webfarm)",
-                        "! blog is not steered",
+                        "! blog is not managed in HAProxy",
                         "webfarm/sorry (127.0.0.1:1) is not in services.yaml")
                 .doesNotContain("All is well");
         assertThatThrownBy(() -> sidecar.drain("blog")).hasMessageContaining("no backend in HAProxy for blog");

@@ -36,7 +36,7 @@ final class CertificateChecks {
             requireStrong(chain.get(at));
             if (at > 0 && !isSignedBy(chain.get(at - 1), chain.get(at))) {
                 throw new UnusableCertificateException("certificate " + (at + 1) + " of the chain did not sign"
-                        + " certificate " + at + "; put each issuer behind the certificate that it signed");
+                        + " certificate " + at + "; put each issuer after the certificate that it signed");
             }
         }
     }

@@ -110,7 +110,7 @@ final class ImportDirectory {
                 file.toString(),
                 file + " is not imported",
                 why,
-                "Correct or remove it. The certificates that the fleet has go on serving.");
+                "Correct or remove it. The fleet's current certificates stay in use.");
     }
 
     /**

@@ -103,7 +103,7 @@ final class ImportFormats {
                             + stem(name) + ".pem, and add -legacy if OpenSSL refuses it");
         }
         if (KEY_STORES.contains(extension(file))) {
-            throw new UnusableCertificateException("it is a key store of Java; convert it with keytool -importkeystore"
+            throw new UnusableCertificateException("it is a Java keystore; convert it with keytool -importkeystore"
                     + " -deststoretype PKCS12, and the result with openssl pkcs12 -nodes to " + stem(name) + ".pem");
         }
         if (ARCHIVES.contains(extension(file))) {

@@ -43,7 +43,7 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
         return RecordSetPlan.settled(
                 key,
                 Standing.REFUSED,
-                "the name leads to " + unmarked()
+                "the name resolves to " + unmarked()
                         + ", which no node has marked as its own, so it is left alone; take the name out of"
                         + " dns.names, or to move it to the fleet, delete its records or give one this node's address and set"
                         + " dns.adopt: true");
@@ -56,7 +56,8 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
                 : RecordSetPlan.settled(
                         plan.key(),
                         plan.standing(),
-                        plan.reason() + "; the name also leads to " + others + ", which no node has marked as its own");
+                        plan.reason() + "; the name also resolves to " + others + ", which no node has marked"
+                                + " as its own");
     }
 
     private String unmarked() {
@@ -79,7 +80,8 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
                         "this node's record is there, but that of "
                                 + other.mark().node().orElse(other.address().getHostAddress())
                                 + (other.proxied() ? " is proxied" : " is not proxied")
-                                + ", and Cloudflare proxies all of a name when one is; give all nodes the same dns.proxied,"
-                                + " or switch the records alike at Cloudflare"));
+                                + ", and Cloudflare proxies all records of a name if one is proxied; give all nodes"
+                                + " the same dns.proxied,"
+                                + " or give the records the same proxy status at Cloudflare"));
     }
 }

@@ -175,7 +175,7 @@ public final class ZonePlanner {
                                     (set.isEmpty()
                                                     ? "there is no record here at all"
                                                     : "only dead nodes have a record here")
-                                            + "; this node's is there although " + wish.reason())))
+                                            + "; this node's record is published although " + wish.reason())))
                     : RecordSetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
         }
         List<ZoneRecord> others = set.stream().filter(record -> !isOwn(record)).toList();
@@ -215,7 +215,8 @@ public final class ZonePlanner {
             return RecordSetPlan.settled(
                     key,
                     Standing.WAITING,
-                    "all records here are about to go, and node " + first.get() + " is to stay; " + wish.reason());
+                    "all records of this name are being withdrawn, and node " + first.get() + " keeps the last one; "
+                            + wish.reason());
         }
         ZoneRecord last = own.getFirst();
         return RecordSetPlan.changing(

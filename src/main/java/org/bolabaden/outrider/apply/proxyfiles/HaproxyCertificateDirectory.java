@@ -57,7 +57,8 @@ public final class HaproxyCertificateDirectory {
             }
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(directory + ": cannot be made, and certificates: needs it: " + FileErrors.words(failed));
+            return Optional.of(directory + ": cannot be created, and 'certificates:' in watcher.yaml needs it: "
+                    + FileErrors.words(failed));
         }
     }
 

@@ -263,7 +263,7 @@ public final class Outputs implements AutoCloseable {
             finish(OutputResult.rejected(template, mistake.getMessage() + "; " + output + " stays as it is"));
         } catch (IOException unreadable) {
             finish(OutputResult.notWritten(
-                    template, output + ": what is there cannot be read: " + ErrorText.words(unreadable)));
+                    template, output + ": the existing file cannot be read: " + ErrorText.words(unreadable)));
         }
         return Optional.empty();
     }

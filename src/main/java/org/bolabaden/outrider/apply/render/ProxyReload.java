@@ -102,7 +102,7 @@ record ProxyReload(
                 case Reload.Outcome.Live live -> live(output, Optional.of(live.took()));
                 case Reload.Outcome.Idle idle
                 when idle.runs() && !output.rendered().liveIn(output.after()) ->
-                    pending(output, "is written, but its proxy runs without it: " + idle.reason() + "; reload it");
+                    pending(output, "is written, but the proxy has not loaded it: " + idle.reason() + "; reload it");
                 case Reload.Outcome.Idle idle -> live(output, Optional.empty());
                 case Reload.Outcome.Failed failed
                 when output.rendered().proxy() == Proxy.TRAEFIK -> watched(output, failed.reason());

@@ -93,7 +93,7 @@ final class CatchAllCauses {
                 + place(router, beside).map(" at "::concat).orElse("") + "."
                 + (unrouted.isEmpty()
                         ? ""
-                        : " " + template.input() + " also makes no router for " + unrouted.getFirst()
+                        : " " + template.input() + " also defines no router for " + unrouted.getFirst()
                                 + "; 'outrider template traefik-http' prints a template that does.");
     }
 

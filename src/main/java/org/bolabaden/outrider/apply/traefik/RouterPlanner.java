@@ -245,7 +245,8 @@ final class RouterPlanner {
                     service.name().value(),
                     true,
                     "has paths that " + guarding.getFirst().shown()
-                            + " protects, so that these and the name for peers are not" + " served by Outrider; "
+                            + " protects, so these paths and the host name that peers use are not" + " served by"
+                            + " Outrider; "
                             + remedy(guarding.getFirst())));
         }
         return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
@@ -288,7 +289,7 @@ final class RouterPlanner {
     private OfService held(Service service, ForeignRouter guard, boolean byTls) {
         remember(guard);
         String why = byTls
-                ? "has TLS options, which Traefik would drop for a second router; take that router away to have"
+                ? "it has TLS options, which Traefik would drop for a second router; remove that router to have"
                         + " Outrider serve it"
                 : remedy(guard);
         // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
@@ -297,7 +298,8 @@ final class RouterPlanner {
         notes.add(new Note(
                 service.name().value(),
                 true,
-                (refused ? "has protected paths, which are refused, at a host that is left to " : "is left to ")
+                (refused ? "has protected paths, which are refused, at a host that is reserved for " : "is"
+                        + " reserved for ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
                         + " so that no client can bypass that router: " + why));
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());

@@ -71,7 +71,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
                 host + " " + self,
                 self + " cannot ask for the client certificates of " + host,
                 "the wildcard of the router " + wildcard.router()
-                        + " takes its connections, so this node refuses its requests",
+                        + " also matches that host, so this node refuses its requests",
                 "Write that wildcard with HostRegexp, or give " + host + " a name outside it.",
                 now);
     }

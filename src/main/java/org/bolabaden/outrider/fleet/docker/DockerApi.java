@@ -190,10 +190,11 @@ public record DockerApi(Path socket) {
         for (int read = answer.read(piece); read >= 0; read = answer.read(piece)) {
             all.write(piece, 0, read);
             if (all.size() > MAX) {
-                throw new IOException(socket + " lists more than " + MAX + " bytes");
+                throw new IOException(socket + " returns a list of more than " + MAX + " bytes");
             }
             if (end.hasPassed()) {
-                throw new IOException(socket + " takes longer than " + WHOLE.toSeconds() + " s for its list");
+                throw new IOException(socket + " takes longer than " + WHOLE.toSeconds() + " s to list the"
+                        + " containers");
             }
         }
         return all.toByteArray();

@@ -124,7 +124,8 @@ public final class DockerStage implements Stage {
                         Event.warn("docker_failed")
                                 .reason(
                                         gone.getMessage()
-                                                + "; Outrider uses the last known containers; expected discovery.docker to be its socket"));
+                                                + "; Outrider uses the last known containers; expected"
+                                                + " discovery.docker to be Docker's socket"));
             }
             return AFTER_FAULT;
         } finally {

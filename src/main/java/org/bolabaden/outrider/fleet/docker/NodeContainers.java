@@ -64,7 +64,7 @@ public record NodeContainers(
                             toPublish.isPresent()
                                     ? "Write " + PortsLine.suggested(address, toPublish.getAsInt())
                                             + " into its Compose file, and run 'docker compose up -d'. Docker publishes"
-                                            + " nothing of a container whose networks are all internal."
+                                            + " no ports of a container whose networks are all internal."
                                     : "Correct the label or the published port, and recreate the container.",
                             label.contains("=")));
         }

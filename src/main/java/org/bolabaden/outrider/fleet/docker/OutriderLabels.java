@@ -285,7 +285,8 @@ public final class OutriderLabels {
                     container,
                     label,
                     value,
-                    "no service can be made of it; expected a name of at most 200 characters that begins with a"
+                    "Outrider cannot create a service from this label; expected a name of at most 200 characters"
+                            + " that begins with a"
                             + " letter or a digit, and a port from 1 to 65535");
         }
     }
@@ -300,7 +301,7 @@ public final class OutriderLabels {
     }
 
     private static String unpublished(int port) {
-        return (port == 0 ? "no port of it is" : "its port " + port + " is not")
+        return (port == 0 ? "none of its ports is" : "its port " + port + " is not")
                 + " published where other nodes reach it; expected one at the node's private address";
     }
 

@@ -23,7 +23,7 @@ public final class RunningContainers {
      */
     public static List<Container> read(JsonNode list) throws IOException {
         if (!list.isArray()) {
-            throw new IOException("Docker answers no list of containers");
+            throw new IOException("Docker's response is not a list of containers");
         }
         List<Container> all = new ArrayList<>();
         list.valueStream().filter(ContainerState::isRunning).forEach(one -> all.add(container(one)));

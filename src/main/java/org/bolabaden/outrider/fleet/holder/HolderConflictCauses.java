@@ -37,7 +37,8 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
             return Optional.of(
                     contenders().anyMatch(other -> holder.is(other) && other.runs())
                             ? twoCopies(
-                                    one, "has the rule of " + holder.id() + ", and Traefik may give clients to either")
+                                    one, "has the same router rule as " + holder.id() + ", and Traefik may send"
+                                            + " clients to either")
                             : down(one));
         }
         // Another application at a port has a cause of its own.
@@ -55,7 +56,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 .filter(other -> decision.holders()
                         .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
                 .findFirst()
-                .map(other -> twoCopies(other, "holds another rule of the router of " + holder.id()));
+                .map(other -> twoCopies(other, "is active for another rule of the same router as " + holder.id()));
     }
 
     private Cause down(Contender one) {

@@ -111,7 +111,8 @@ public record HolderFindings(HolderDecision decision) {
                     .service(name)
                     .change(last.turn().node().value(), inTurn.value())
                     .reason("the copy on " + inTurn
-                            + (inTurn.equals(holder.node()) ? " is the first, and serves" : " stands in")));
+                            + (inTurn.equals(holder.node()) ? " is the preferred copy, and"
+                            + " is active" : " stands in")));
         }
         return events.build();
     }

@@ -59,6 +59,6 @@ record HolderText(HolderDecision decision, Holder holder) {
         return state()
                 + (holder.place().isPort() && !holder.hasCopy(one)
                         ? "; choose another port with outrider.tcp=OTHER_PORT:CONTAINER_PORT"
-                        : ", and the labels say single");
+                        : ", and the labels say outrider.copies=single");
     }
 }

@@ -60,7 +60,8 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
         }
         String remedy = nodes.isDead(holder.node())
                 ? ". " + holder.node()
-                        + " is dead, but a protected name does not pass to a container that was there before."
+                        + " is dead, but a name with access control does not fail over to a container that already"
+                        + " existed."
                         + " To hand it over, write into services.yaml: " + owner(claim)
                 : ": give one of them another host name, or assign it to a node in services.yaml: " + owner(holder);
         return new Refusal(

@@ -15,7 +15,8 @@ public enum Admission {
     /** Returns the reason that a caller which is not listed is given. */
     public String refusal() {
         return this == REMOVED
-                ? "the node that asks was removed from the fleet; to have it back, run 'outrider node add' on a node of the fleet"
-                : "the node that asks is not under nodes: in services.yaml here, nor in peers.list; add it there";
+                ? "the requesting node was removed from the fleet; to add it again, run 'outrider node add' on a"
+                        + " node of the fleet"
+                : "the requesting node is not under nodes: in services.yaml here, nor in peers.list; add it there";
     }
 }

@@ -43,7 +43,7 @@ record MemberCauses(Roster roster, Peers fleet, Instant now) {
                         node,
                         "the removed node " + node + " still runs",
                         returns(node, call.said()),
-                        "Run there: " + UNINSTALL + ". To have it back: 'sudo outrider node add'. If the machine"
+                        "Run there: " + UNINSTALL + ". To add it again: 'sudo outrider node add'. If the machine"
                                 + " is not yours any more, rotate the fleet's secrets.");
             case UNLISTED ->
                 lasting && call.said().edition().isPresent()

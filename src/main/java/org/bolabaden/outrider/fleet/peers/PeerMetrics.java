@@ -47,7 +47,7 @@ record PeerMetrics(
                 () -> withStore(() -> storeReached.getAsBoolean() ? 1 : 0));
         meters.gauge(
                 "outrider.backends.observed",
-                "Backends that this node checks at their interval; the others it checks seldom.",
+                "Backends that this node checks at the configured interval; it checks the others less often.",
                 () -> withStore(observed));
     }
 

@@ -75,7 +75,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
 
     /** Returns what the user should check when a round gets no answer. */
     String remedyForSilence() {
-        return "see that it runs and can be reached";
+        return "check that the store is running and can be reached";
     }
 
     /** Runs the action on the client's event loop, unless the client is closed. Any thread may call this. */

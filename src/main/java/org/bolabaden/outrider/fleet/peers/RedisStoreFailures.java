@@ -9,7 +9,8 @@ import org.bolabaden.outrider.support.redis.RedisRefusedException;
 
 /** Interprets the errors of a Redis that serves as the peers' store. Pure. */
 final class RedisStoreFailures {
-    static final String TLS_REMEDY = "see that it runs, and that ca_file, certificate and key in peers.redis are valid";
+    static final String TLS_REMEDY = "check that Redis is running, and that ca_file, certificate and key in"
+            + " peers.redis are valid";
 
     private static final Pattern MOVED = Pattern.compile("MOVED [0-9]+ \\[?([^\\s\\]]*)]?:([0-9]{1,5})");
     private static final Pattern TAGGED = Pattern.compile("[^{]*\\{[^}]+}.*");
@@ -36,12 +37,13 @@ final class RedisStoreFailures {
                     case "MOVED", "CROSSSLOT" ->
                         "in a cluster all keys need one tag: set prefix: \"{outrider}:\" on all nodes";
                     case "WRONGPASS", "NOAUTH" -> "correct user and password_file in peers.redis";
-                    case "NOPERM" -> "give the user the keys and the channel of the prefix";
+                    case "NOPERM" -> "give the Redis user access to the prefix's keys and channel";
                     case "OOM" -> "raise its maxmemory";
                     case "READONLY" -> "name the primary in peers.redis";
                     // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
                     // hangs up.
-                    default -> settings.tls() ? TLS_REMEDY : "see that it runs, and whether it wants tls: true";
+                    default -> settings.tls() ? TLS_REMEDY : "check that Redis is running, and whether it wants"
+                            + " tls: true";
                 };
         return failure.getMessage() + "; " + remedy;
     }

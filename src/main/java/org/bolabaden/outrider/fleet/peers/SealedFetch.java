@@ -95,7 +95,7 @@ public final class SealedFetch implements CertificatePeers, ReplicationPeers {
     }
 
     private String listedAt(NodeName peer) throws IOException {
-        URI url = peers.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is no peer"));
+        URI url = peers.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is not a peer"));
         return url.toString().replaceFirst("/+$", "");
     }
 
@@ -153,7 +153,7 @@ public final class SealedFetch implements CertificatePeers, ReplicationPeers {
     private static IOException refusal(PeerClient.Answer answer) {
         return new IOException("HTTP " + answer.status()
                 + (answer.status() == NOT_AUTHORIZED
-                        ? ": it has another token in peers.token_file"
+                        ? ": it has a different token in peers.token_file"
                         : NodeReportJson.problem(answer.body().getBytes())
                                 .map(why -> ": " + why)
                                 .orElse("")));

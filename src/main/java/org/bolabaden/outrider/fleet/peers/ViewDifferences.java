@@ -118,7 +118,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
                 .map(one -> Cause.ofConfiguration(
                         CauseKind.SKEW,
                         "",
-                        one.getKey().peer() + " serves another services.yaml than this node",
+                        one.getKey().peer() + " uses a different services.yaml from this node",
                         one.getValue().words(),
                         "'outrider status' on the node with the older version says why it is not updated. 'outrider peers' lists all versions.",
                         one.getValue().at()));

@@ -232,8 +232,9 @@ final class FactSources implements AutoCloseable {
             }
             relayFault = Optional.empty();
         } catch (IOException failed) {
-            relayFault = Optional.of("this node answers no HTTP-01 challenge of the others: " + failed.getMessage()
-                    + "; expected that Outrider may listen at the address of api.listen");
+            relayFault = Optional.of("this node cannot answer the other nodes' HTTP-01 challenges: "
+                    + failed.getMessage()
+                    + "; expected Outrider to be able to listen at the address of api.listen");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

@@ -71,8 +71,8 @@ record UnendableSessionCauses(Configuration running, PassthroughRouting passed, 
                 why,
                 "Restart the former copy after a failover"
                         + (tcp
-                                ? ", or give it a port by outrider.tcp."
-                                : place.isByOwnLabel() ? ", or give it a router by Traefik's labels." : "."),
+                                ? ", or give it a port with the label outrider.tcp."
+                                : place.isByOwnLabel() ? ", or give it a router with Traefik's labels." : "."),
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

@@ -180,13 +180,13 @@ public record ChallengePath(NodeSettings.Traefik traefik, TraefikConfig running,
     public Optional<String> obstacle() {
         if (hasResolver()) {
             return Optional.of(
-                    "a resolver of Traefik takes every challenge for itself: remove its httpChallenge, or set"
+                    "a Traefik certificate resolver intercepts every ACME challenge: remove its httpChallenge, or set"
                             + " allowACMEByPass: true at its entry point");
         }
         return freeEntryPoint().isPresent() || ofMiddlewares() == Barrier.NONE
                 ? Optional.empty()
                 : plain().map(one -> "every challenge must pass " + String.join(", ", one.middlewares())
                         + " at the entry point " + one.name()
-                        + ": move that to the HTTPS entry point, or to the routers");
+                        + ": move that middleware to the HTTPS entry point, or to the routers");
     }
 }

@@ -99,7 +99,7 @@ public final class TraefikApi {
     public Optional<TraefikVersion> version() throws IOException {
         JsonNode version = get("version");
         if (!version.has("Version")) {
-            throw new IOException(base + "/api/version answers, and is not Traefik's");
+            throw new IOException(base + "/api/version responds, but is not Traefik's API");
         }
         return TraefikVersion.parse(version.path("Version").asText());
     }
@@ -200,7 +200,7 @@ public final class TraefikApi {
         for (TraefikHttp.Answer page : pages) {
             JsonNode list = json(path, page);
             if (!list.isArray()) {
-                throw new IOException(base + "/api/" + path + " answers no list");
+                throw new IOException(base + "/api/" + path + " does not return a list");
             }
             list.forEach(all::add);
         }

@@ -100,7 +100,7 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
                         + exposed.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". "
                         + (exposed.size() == 1
                                 ? setPort(exposed.getFirst())
-                                : "Write the one for HTTP into " + key("server.port") + "."));
+                                : "Write the HTTP port into " + key("server.port") + "."));
     }
 
     private String setPort(int port) {

@@ -118,7 +118,7 @@ class UsersRecordsTest {
         ZoneRecord theirs = record("198.51.100.80", 300, false, "");
         ZoneRecord adopted = written(record(OWN, 300, false, ""), theirs);
 
-        assertThat(plan(PRESENT, adopted, theirs).reason()).contains("also leads to 198.51.100.80");
+        assertThat(plan(PRESENT, adopted, theirs).reason()).contains("also resolves to 198.51.100.80");
         assertThat(plan(DRAINED, adopted, theirs).standing()).isEqualTo(Standing.LAST);
     }
 }

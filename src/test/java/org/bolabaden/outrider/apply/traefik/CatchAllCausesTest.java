@@ -152,6 +152,6 @@ class CatchAllCausesTest {
     void aTemplateWithoutARouterForTheSiteIsNamedToo() throws Exception {
         template = ROUTERS + CATCH_ALL.formatted("priority: 0").replace("{", "{ ");
 
-        assertTaken(beside(""), "makes no router for app.example.org");
+        assertTaken(beside(""), "defines no router for app.example.org");
     }
 }

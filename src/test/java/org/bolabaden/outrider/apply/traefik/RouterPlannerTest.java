@@ -90,7 +90,7 @@ class RouterPlannerTest {
             assertThat(decision.notes())
                     .singleElement()
                     .satisfies(note -> assertThat(note.text())
-                            .startsWith("is left to your router 'theirs@docker'")
+                            .startsWith("is reserved for your router 'theirs@docker'")
                             .contains("middlewares: [" + login + "]"));
         }
     }

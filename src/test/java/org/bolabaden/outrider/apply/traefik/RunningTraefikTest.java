@@ -76,7 +76,7 @@ class RunningTraefikTest {
             assertThat(running.notes())
                     .singleElement()
                     .asString()
-                    .startsWith("app.example.org is left to your router 'theirs@file'")
+                    .startsWith("app.example.org is reserved for your router 'theirs@file'")
                     .contains("middlewares: [auth@file]");
             assertThat(running.dialect().version().toString()).startsWith("3.6.");
             assertThat(running.dialect().oldRules()).isFalse();

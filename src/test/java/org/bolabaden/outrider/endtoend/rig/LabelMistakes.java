@@ -125,6 +125,6 @@ public final class LabelMistakes {
                                 "old-labels",
                                 "andyabih/laravel-docker-actions-skeleton/pull/1",
                                 owner -> owner.deploy(ROUTER + "rule", "traefik.frontend.rule=Host:%1$s.example.org"))
-                        .namedBy("old-labels.example.org", "is one of Traefik 1"));
+                        .namedBy("old-labels.example.org", "is Traefik 1 syntax"));
     }
 }

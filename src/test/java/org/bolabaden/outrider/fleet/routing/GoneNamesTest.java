@@ -527,7 +527,7 @@ class GoneNamesTest {
         assertThat(other.gone().all()).isEmpty();
         assertThat(other.events).singleElement().satisfies(event -> {
             assertThat(event.name()).isEqualTo("route_forgotten");
-            assertThat(event.reason()).contains("it is not back, and node1 has left the fleet");
+            assertThat(event.reason()).contains("the service has not come back, and node1 has left the fleet");
         });
     }
 

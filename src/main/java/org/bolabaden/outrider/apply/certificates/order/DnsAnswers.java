@@ -97,8 +97,8 @@ final class DnsAnswers implements ChallengeAnswers {
         String remedy = lacking.isEmpty()
                 ? "check that 'dns:' in watcher.yaml names the zone that the domain's public name servers serve"
                 : "the name server " + lacking.getFirst()
-                        + " did not show the TXT record to this node: check that it follows the zone that"
-                        + " dns: changes";
+                        + " did not show the TXT record to this node: check that it replicates the zone that"
+                        + " 'dns:' in watcher.yaml updates";
         return refusal.ofChallenge(failed, AcmeFailures.isUnanswered(refusal) ? remedy : refusal.remedy());
     }
 

@@ -119,7 +119,7 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
         desk.refresh();
         AcmeOrder.Issued issued = order.finish(desk.book().report().node());
         if (!fleet.add(issued.certificate())) {
-            throw OrderException.lost("the new certificate begins no later than the one that the fleet has");
+            throw OrderException.lost("the new certificate is not newer than the fleet's current one");
         }
         desk.book()
                 .issued(

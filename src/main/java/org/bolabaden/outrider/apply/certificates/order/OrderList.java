@@ -18,7 +18,8 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
 record OrderList(OrderReport own, OrderInput input, Instant now) {
     private static final String NEEDS_DNS =
-            "a wildcard needs DNS-01: put its zone into dns:, or a certificate into certificates.import_dir";
+            "a wildcard needs DNS-01: put its zone under 'dns:' in watcher.yaml, or a certificate into"
+                    + " certificates.import_dir";
 
     static List<Order> of(OrderPlanner book, Instant now) {
         OrderList list = new OrderList(book.report(), book.input(), now);

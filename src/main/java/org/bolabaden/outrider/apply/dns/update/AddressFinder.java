@@ -100,7 +100,7 @@ record AddressFinder(HttpCaller web) {
             throw new IOException("HTTP " + reply.status());
         }
         if (text.length() > LONGEST_ANSWER || !HostName.isAddress(text)) {
-            throw new IOException("'" + brief(text) + "' is no address");
+            throw new IOException("'" + brief(text) + "' is not an IP address");
         }
         InetAddress address = InetAddress.ofLiteral(text);
         if (!PublicAddress.isPublic(address)) {

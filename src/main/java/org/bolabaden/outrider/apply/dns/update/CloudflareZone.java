@@ -127,7 +127,7 @@ final class CloudflareZone implements Zone {
                     HttpMethod.DELETE,
                     records + "/" + encoded(made.path("id").asText()),
                     "");
-            throw ZoneException.because("Cloudflare: the zone made " + name + " of "
+            throw ZoneException.because("Cloudflare: the zone created " + name + " instead of "
                     + record.key().name() + " (removed again), expected the zone that has this name; see "
                     + ProviderCredentials.ZONE);
         }

@@ -47,7 +47,7 @@ record ProviderCredentials(String token, Optional<String> zone) {
         }
         if (!PLAIN_TOKEN.matcher(token.get().text()).matches()) {
             throw new IOException(
-                    token.get().place() + ": the API token has characters that no token has, expected one word");
+                    token.get().place() + ": the API token has invalid characters, expected one word");
         }
         SecretsInUse.ALL.add(token.get().text());
         return new ProviderCredentials(token.get().text(), zone.map(Value::text));

@@ -78,7 +78,7 @@ final class BindProbes {
         } catch (BindException refused) {
             return reason(bind, String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT));
         } catch (UnknownHostException unknown) {
-            return Optional.of("the host " + bind.host() + " has no address here");
+            return Optional.of("the host " + bind.host() + " does not resolve on this machine");
         } catch (IOException | UnsupportedOperationException | UnsupportedAddressTypeException unable) {
             // This process lacks IPv6 or SO_REUSEPORT, which says nothing about the bind.
             return Optional.empty();
@@ -94,10 +94,10 @@ final class BindProbes {
 
     private static Optional<String> reason(BindAddress bind, String said) {
         if (said.contains("in use")) {
-            return Optional.of(HELD + "; stop that, or give another port or address to bind");
+            return Optional.of(HELD + "; stop that program, or give another port or address to bind");
         }
         if (said.contains("cannot assign")) {
-            return Optional.of(bind.host() + " is no address of this machine; give one that is, or *");
+            return Optional.of(bind.host() + " is not an address of this machine; give one that is, or *");
         }
         // Other bind errors, such as "permission denied", are not reported: HAProxy may have more rights than we do.
         return Optional.empty();

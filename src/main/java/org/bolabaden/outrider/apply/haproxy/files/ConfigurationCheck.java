@@ -85,7 +85,7 @@ public final class ConfigurationCheck implements OutputCheck {
         }
         if (program.isEmpty()) {
             return List.of(ours.getFirst().template().output()
-                    + ": cannot be checked, there is no program haproxy here: install haproxy, or give"
+                    + ": cannot be checked, the haproxy binary was not found: install haproxy, or give"
                     + " templates[].validate a command that checks the file where HAProxy runs");
         }
         return problems(program.get(), ours);
@@ -117,7 +117,7 @@ public final class ConfigurationCheck implements OutputCheck {
             }
             case Commands.Result.TimedOut timedOut ->
                 List.of(output + ": " + program + " -c did not end within "
-                        + timedOut.limit().toMillis() + " ms; a host name in it that is slow to resolve?");
+                        + timedOut.limit().toMillis() + " ms; a host name in the file may be slow to resolve");
             case Commands.Result.NotStarted failed ->
                 List.of(output + ": cannot be checked, " + program + " does not start: " + failed.reason());
             case Commands.Result.Stopped stopped -> List.of(output + ": was not checked, since Outrider is stopping");

@@ -121,7 +121,8 @@ final class OccupiedPorts {
                                 .service(service)
                                 .reason(
                                         why(port)
-                                                + "; stop that and run 'outrider render --force', or give the service another port; the other services are served"));
+                                                + "; stop that program and run 'outrider render --force', or give"
+                                                + " the service another port; the other services are served"));
             }
         });
         heldPorts = ports;

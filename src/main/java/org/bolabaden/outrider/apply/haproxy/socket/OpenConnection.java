@@ -26,7 +26,7 @@ public final class OpenConnection implements AutoCloseable {
     public String begin(Path socket, String commands) throws IOException {
         channel.configureBlocking(false);
         if (!channel.connect(UnixDomainSocketAddress.of(socket))) {
-            throw new IOException(socket + " takes no connection now");
+            throw new IOException(socket + " is not accepting connections");
         }
         send("prompt;" + commands);
         long end = System.nanoTime() + RuntimeSocket.DEFAULT_DEADLINE.toNanos();

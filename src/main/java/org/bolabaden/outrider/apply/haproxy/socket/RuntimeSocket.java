@@ -296,7 +296,7 @@ public final class RuntimeSocket {
                             .<IOException>map(fault -> new SocketFault.Found(name, fault, refused))
                             .orElseGet(() -> new IOException(name + ": " + refused.getMessage(), refused));
                 } catch (UnresolvedAddressException unknown) {
-                    throw new IOException("the host of " + name + " has no address", unknown);
+                    throw new IOException("the host of " + name + " does not resolve", unknown);
                 }
             }
 

@@ -61,7 +61,7 @@ public record SocketPath(SocketKind kind, Path path) {
         return new SocketFault(
                 SocketFault.Type.MISSING,
                 why,
-                "See that HAProxy runs, that " + kind.key()
+                "Check that HAProxy runs, that " + kind.key()
                         + " in watcher.yaml" + (kind == SocketKind.RUNTIME ? " (or --haproxy)" : "")
                         + " is right, and that Outrider sees the same directory. If so, HAProxy lacks the socket. "
                         + kind.instruction(path.toString(), "mode 660", true));

@@ -148,7 +148,7 @@ public final class BackendDifferences {
         String wanted = service.balance().key();
         return when(
                 service.namesBalance() && !wanted.equals(row.algorithm()),
-                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy spreads the clients by "
+                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy uses the algorithm "
                         + row.algorithm() + ".",
                 "Write 'balance " + wanted + "' into that backend, or remove 'balance' from services.yaml.");
     }
@@ -230,7 +230,7 @@ public final class BackendDifferences {
                 pool.exclusive()
                         && now.checkedWhereItServes()
                         && ProxyChecks.result(row).equals("L4OK"),
-                () -> "HAProxy only connects to " + now.ref()
+                () -> "HAProxy's health check is only a TCP connect to " + now.ref()
                         + ", so a replica can get writes while Outrider is stopped.",
                 "Have HAProxy's check ask for the role (docs/own-proxies.md).");
     }

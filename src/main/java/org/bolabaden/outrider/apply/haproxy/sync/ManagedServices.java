@@ -79,8 +79,8 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
                 .map(name -> Cause.ofService(
                         CauseKind.NOT_STEERED,
                         name.value(),
-                        name + " is not steered",
-                        "No backend of HAProxy has its name, and its addresses fit none or several."
+                        name + " is not managed in HAProxy",
+                        "No backend of HAProxy has its name, and its addresses do not match exactly one backend."
                                 + " Outrider's checks, weights and drains do nothing for its clients.",
                         remedy(name),
                         now));

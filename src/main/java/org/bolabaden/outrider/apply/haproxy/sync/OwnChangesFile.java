@@ -64,7 +64,7 @@ final class OwnChangesFile implements AutoCloseable {
         this.path = stateDirectory.resolve(NAME);
         this.events = events;
         this.writer =
-                new StateWriter(events, "a restart now would take Outrider's changes in HAProxy for an operator's");
+                new StateWriter(events, "a restart now would mistake Outrider's changes in HAProxy for an operator's");
     }
 
     /** Returns the changes of the previous process; empty if there is no intact file. */

@@ -44,7 +44,7 @@ final class SocketSlots implements AutoCloseable {
         open.add(channel);
         channel.configureBlocking(false);
         if (!channel.connect(UnixDomainSocketAddress.of(socket))) {
-            throw new IOException(socket + " takes no connection now");
+            throw new IOException(socket + " is not accepting connections");
         }
         channel.write(StandardCharsets.US_ASCII.encode("prompt\n"));
         return channel;

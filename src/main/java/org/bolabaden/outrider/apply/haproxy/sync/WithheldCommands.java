@@ -99,7 +99,7 @@ public final class WithheldCommands {
                 "Outrider only observes HAProxy",
                 "",
                 "'outrider observed' reports what it would have gained and risked",
-                "To let it steer, start it without --observe and haproxy.observe.",
+                "To let it apply changes, start it without --observe and haproxy.observe.",
                 now,
                 Cause.About.CONFIGURATION,
                 List.of());

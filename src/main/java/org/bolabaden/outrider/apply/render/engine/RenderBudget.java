@@ -106,7 +106,7 @@ final class RenderBudget {
         if (made > 2L * limits.bytes()) {
             throw new RunawayException(
                     at,
-                    "the texts that the template makes exceed twice " + limits.size()
+                    "the strings that the template builds exceed twice " + limits.size()
                             + ", expected fewer or shorter ones");
         }
     }

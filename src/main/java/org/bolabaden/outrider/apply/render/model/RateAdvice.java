@@ -42,7 +42,7 @@ public final class RateAdvice {
     private static Stream<String> costs(ServiceModel service) {
         List<String> costs = new ArrayList<>();
         if (has(service, TraefikSite.SIZED)) {
-            costs.add("max_body buffers every request and its answer, which holds streams back");
+            costs.add("max_body buffers every request and its answer, which delays streaming");
         }
         if (service.cache() != null && service.routers().cached()) {
             costs.add("'cache' sets no Cache-Control header");
@@ -50,7 +50,8 @@ public final class RateAdvice {
         return costs.isEmpty() || service.routers().layers() != null
                 ? Stream.empty()
                 : Stream.of("needs a single router, so that " + String.join(", and ", costs)
-                        + "; expected Traefik 3.6.2 or later, known by traefik.api or traefik.version in watcher.yaml");
+                        + "; expected Traefik 3.6.2 or later, detected through traefik.api or set as"
+                        + " traefik.version in watcher.yaml");
     }
 
     private static boolean has(ServiceModel service, String suffix) {

@@ -23,7 +23,7 @@ public record ProvidedFile(Path path, Table root) {
                             .count();
             findings.add(
                     line,
-                    "has '{{', which Traefik takes for a command of Go's templates: what comes of it cannot be judged;"
+                    "has '{{', which Traefik treats as a Go template, so Outrider cannot check the result;"
                             + " expected plain YAML (inside double quotes \"\\u007b\\u007b\" stands for it)");
             return Optional.empty();
         }

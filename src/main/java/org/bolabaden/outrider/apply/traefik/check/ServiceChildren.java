@@ -53,7 +53,7 @@ record ServiceChildren(Definitions definitions) {
      */
     List<String> faults(String name, Table service) {
         Stream<String> circle =
-                reaches(service, name, new HashSet<>()) ? Stream.of("sends requests on to itself") : Stream.empty();
+                reaches(service, name, new HashSet<>()) ? Stream.of("forwards requests to itself") : Stream.empty();
         Stream<String> silent = of(service).stream()
                 .filter(Child::mustTell)
                 .map(child -> child.name().text())

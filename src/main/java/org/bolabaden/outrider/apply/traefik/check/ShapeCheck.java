@@ -134,7 +134,7 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
             when shape == Shape.Plain.TEXTS ->
                 items.values().forEach(item -> {
                     if (!(item instanceof Scalar)) {
-                        misfit(item.line(), path, item, "a text in its list");
+                        misfit(item.line(), path, item, "a string in its list");
                     }
                 });
             case Scalar scalar -> misfit(line, path, scalar, shape.noun());

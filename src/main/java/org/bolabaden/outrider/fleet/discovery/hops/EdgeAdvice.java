@@ -51,8 +51,8 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
                     + " give Traefik's resolver a dnsChallenge or an httpChallenge in place of its tlsChallenge");
         }
         if (!hasResolver && !edge.resolvers().isEmpty()) {
-            lines.add("this node asks for no certificate for the names of other nodes:"
-                    + " set traefik.https_entrypoint and cert_resolver in watcher.yaml, as labels have it: "
+            lines.add("this node requests no certificates for the other nodes' host names:"
+                    + " set traefik.https_entrypoint and cert_resolver in watcher.yaml, to match your labels: "
                     + edge.resolvers().getFirst());
         }
         return lines.stream();
@@ -72,7 +72,7 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
                                 + one.getValue()
                                         .readTimeout()
                                         .orElse(Duration.ZERO)
-                                        .toSeconds() + "s, as it is there"));
+                                        .toSeconds() + "s, as on that node"));
     }
 
     private static Stream<String> encodedCharacters(HopChoices fleet) {
@@ -111,6 +111,6 @@ public record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasRes
                 .map(host -> host
                         + " is a private name, and every node serves it, even to the internet"
                         + " if the node is public: write discovery: {names: [\"!" + host
-                        + "\"]} into services.yaml, or list it there without ! if that is meant");
+                        + "\"]} into services.yaml, or list it there without ! if that is intended");
     }
 }

@@ -48,7 +48,7 @@ public record HopObstacles(HopChoices choices) {
         if (!here.guards().containsAll(needs.repeated())) {
             return Optional.of("the entry point of " + entryPoint.node()
                     + " has a middleware that may depend on the client's address,"
-                    + " and this node's entry point does not have the same");
+                    + " and this node's entry point does not have the same middleware");
         }
         return needs.level() == HeaderHopRequirements.Level.FORWARDED
                 ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
@@ -68,7 +68,7 @@ public record HopObstacles(HopChoices choices) {
                                 .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
             return Optional.of("its requests are relayed through " + first.node()
-                    + ", which does not trust that header from the nodes");
+                    + ", which does not trust X-Forwarded-For from the nodes");
         }
         List<String> believed = Stream.concat(
                         choices.offersOf(entryPoint).factsAt(entryPoint.scheme()).stream()
@@ -81,7 +81,7 @@ public record HopObstacles(HopChoices choices) {
                         .isEmpty())
                 .findFirst()
                 .map(range ->
-                        "this node trusts that header from " + range + ", and " + entryPoint.node() + " does not");
+                        "this node trusts X-Forwarded-For from " + range + ", and " + entryPoint.node() + " does not");
     }
 
     private String atOtherEntryPoint(NodeEntryPoint entryPoint) {
@@ -126,7 +126,7 @@ public record HopObstacles(HopChoices choices) {
 
     String masquerading(NodeEntryPoint entryPoint) {
         return entryPoint.node()
-                + " sees this node under another address than the one in services.yaml, as happens when Docker's"
+                + " sees this node at a different address from the one in services.yaml, as happens when Docker's"
                 + " gateway masquerades, so its applications see that address for every client of this node; on "
                 + entryPoint.node()
                 + ", " + END_MASQUERADING;

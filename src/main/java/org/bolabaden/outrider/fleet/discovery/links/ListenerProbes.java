@@ -169,8 +169,8 @@ public final class ListenerProbes {
                         ? "HAProxy does not answer at " + question.listener()
                                 + "; start it with the file of builtin:haproxy-tcp, or"
                                 + " give discovery.hop_bind a free address of this machine"
-                        : "what answers at " + question.listener()
-                                + " does not run the present file of builtin:haproxy-tcp;"
+                        : "the program at " + question.listener()
+                                + " does not run the current file of builtin:haproxy-tcp;"
                                 + " reload HAProxy, or give discovery.hop_bind another port");
     }
 

@@ -164,7 +164,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         }
         if (middleware.type().equals("forwardauth")) {
             return Optional.of(
-                    " would tell its auth server a node's address in place of the client's (it is told the client's"
+                    " would tell its auth server a node's address in place of the client's (it sends the client's"
                             + " with trustForwardHeader, and the nodes in the entry point's forwardedHeaders.trustedIPs)");
         }
         return BLIND_TO_ADDRESSES.contains(middleware.type()) || isList(middleware)
@@ -205,7 +205,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         if (ranges.size() > 1 || byPassage.contains(List.of())) {
             return HeaderHopRequirements.of(
                             Level.ADDRESS,
-                            name + " is not one list for all its requests, which another node could apply",
+                            name + " is not the same for all requests of the route, so another node cannot apply it",
                             true)
                     .allowing(ranges.stream().flatMap(List::stream).toList());
         }

@@ -34,7 +34,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
     /** Returns why the router is not shared, whichever entry point it listens at; empty if it can be shared. */
     Optional<String> ofRouter(Router router) {
         if (!router.enabled()) {
-            return Optional.of("Traefik found a mistake in it, and does not serve it"
+            return Optional.of("Traefik found a mistake in this router, and does not serve it"
                     + (router.errors().isEmpty() ? "" : ": " + PrintableText.line(router.errors(), LONGEST_ERROR)));
         }
         if (router.service().endsWith("@internal") && !onlyRedirects(router)) {
@@ -67,7 +67,8 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
                         .map(LocalOnlyRules::fault)
                         .orElseGet(() -> router.hasOwnTlsOptions()
                                 ? Optional.of(
-                                        "are not in a file beside Outrider's, so they may ask for a client certificate")
+                                        "are not defined in Traefik's dynamic directory, so they may ask for a"
+                                                + " client certificate")
                                 : Optional.empty())
                         .map(why -> "its TLS options " + name + " " + why));
     }

@@ -170,14 +170,15 @@ final class OfferCollector {
     private static Optional<String> ofRule(Router router, ClaimedHost host) {
         if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
             return Optional.of(
-                    "other nodes cannot take over its rule, expected printable ASCII and regular expressions that Traefik knows");
+                    "other nodes cannot use its rule, expected printable ASCII and regular expressions that"
+                            + " Traefik knows");
         }
         return Optional.empty();
     }
 
     private String elsewhere(Router router) {
         if (isRedirected(router)) {
-            return "its entry point redirects all requests, so it gets none";
+            return "its entry point redirects all requests, so none reaches this router";
         }
         boolean tls = router.tlsOptions().isPresent();
         return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")

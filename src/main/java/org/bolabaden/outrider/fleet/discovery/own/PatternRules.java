@@ -28,7 +28,7 @@ record PatternRules(LocalOnlyRules local, Optional<TraefikVersion> version) {
     Optional<String> obstacle(Router router, ClaimedHost pattern, EntryPoint visitors) {
         if (router.rule().filter(HostPatterns::hasWildcard).isPresent()
                 && version.filter(own -> !own.isAtLeast(WITH_WILDCARDS)).isPresent()) {
-            return Optional.of("Traefik knows a wildcard in Host only from 3.7 on; write it with HostRegexp");
+            return Optional.of("Traefik supports a wildcard in Host only from 3.7 on; write it with HostRegexp");
         }
         // Beside a wildcard in Host, the entry point's options hold for the connections. Other nodes write a
         // HostRegexp, which has no say.

@@ -110,7 +110,8 @@ public record RefusedRouters(
                     RequestPathStep.OWNER_ROUTER,
                     "old_syntax",
                     "a rule in the syntax of Traefik 2",
-                    "Traefik on " + self + " takes the braces in the rule of " + router.shortName() + " for plain text",
+                    "Traefik on " + self + " treats the braces in the rule of " + router.shortName() + " as"
+                            + " plain text",
                     RuleRepair.of(router.ruleText(), router.protocol())
                             .map(rule -> set(router, "rule", rule))
                             .orElseGet(() -> set(router, "ruleSyntax", "v2")),
@@ -193,7 +194,7 @@ public record RefusedRouters(
                 .filter(name -> withoutProvider(name).equalsIgnoreCase(withoutProvider(missing)))
                 .findFirst();
         if (meant.isPresent() && router.middlewares().contains(missing)) {
-            return "Traefik has it as " + meant.get() + ". "
+            return "Traefik's name for that middleware is " + meant.get() + ". "
                     + set(
                             router,
                             "middlewares",
@@ -220,11 +221,11 @@ public record RefusedRouters(
                 .limit(MAX_NAMED)
                 .toList();
         if (unused.size() == 1) {
-            return "No router leads to the service " + unused.getFirst() + ". "
+            return "No router uses the service " + unused.getFirst() + ". "
                     + set(router, "service", unused.getFirst());
         }
         return "Define the service " + withoutProvider(missing) + ", or correct its name in " + place(router, "service")
-                + (unused.isEmpty() ? "." : ". No router leads to " + String.join(", ", unused) + ".");
+                + (unused.isEmpty() ? "." : ". No router uses " + String.join(", ", unused) + ".");
     }
 
     private String ofRule(Router router) {
@@ -240,7 +241,7 @@ public record RefusedRouters(
                 return set(router, "rule", repaired.get());
             }
             return "Correct " + place(router, "rule") + ". Each matcher takes one value in backticks, as in " + matcher
-                    + "(`shop.example.org`), and || or && stands between two.";
+                    + "(`shop.example.org`), and || or && joins two matchers.";
         }
         return set(
                 router,

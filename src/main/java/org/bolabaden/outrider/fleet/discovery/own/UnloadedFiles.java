@@ -126,7 +126,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 RequestPathStep.OWNER_ROUTER,
                 "file_not_loaded",
                 "a router that Traefik has not loaded",
-                file.path() + " on " + self + " has a router for it, and Traefik has none",
+                file.path() + " on " + self + " defines a router for this host, but Traefik has not loaded it",
                 "Fix the error in Traefik's log. Common errors are an empty section such as 'middlewares:"
                         + " {}', an unknown key, and a router's name that another file has too." + STOPS_ALL,
                 true);

@@ -118,7 +118,7 @@ record NameChoice(
         }
         if (at.isEmpty()) {
             return Optional.of("this node's Traefik has no entry point at port " + name.port()
-                    + " that is the only one there and is not bound to the loopback");
+                    + " that can be used: the port needs exactly one, not bound to the loopback");
         }
         if (at.get().speaksFirst()) {
             return Optional.of("this node's entry point " + at.get().name()

@@ -251,7 +251,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         if (choice.own()
                 .filter(claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE)
                 .isPresent()) {
-            return "Traefik gives a host with client certificates to its own node's container, although the copy on "
+            return "Traefik always routes an mTLS host to its own node's container, although the copy on "
                     + first.node() + " is older";
         }
         return choice.whyNotPassed().orElseGet(() -> lacking(first));
@@ -264,7 +264,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Pass
         List<NodeName> blocking = leases.blocking(choice.name());
         return blocking.isEmpty()
                 ? "the Outrider of " + owner.node()
-                        + " has not agreed to it yet; it must be running, and reach this node"
+                        + " has not agreed to the TLS passthrough yet; it must be running, and reach this node"
                 : blocking.getFirst()
                         + " may still pass other nodes' connections for it to this node, and a connection passes"
                         + " three nodes at the most; start its Outrider, or remove it from services.yaml";

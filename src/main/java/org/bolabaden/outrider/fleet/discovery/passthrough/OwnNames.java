@@ -101,7 +101,7 @@ public final class OwnNames {
                         .ifPresentOrElse(
                                 http -> keep(
                                         at.tcpNaming(host),
-                                        "Traefik gives " + host + " to the HTTP router " + http.shortName()),
+                                        "Traefik routes " + host + " to the HTTP router " + http.shortName()),
                                 () -> claim(at, host, NameClaim.Kind.TCP, at.tcpNaming(host))));
     }
 
@@ -178,7 +178,7 @@ public final class OwnNames {
                     "it needs TLS passthrough, which needs builtin:traefik-http among this node's templates");
         }
         if (!SniConditions.canBe(condition)) {
-            return Optional.of("other nodes cannot take over its rule, expected HostSNI with ClientIP and ALPN");
+            return Optional.of("other nodes cannot use its rule, expected HostSNI with ClientIP and ALPN");
         }
         boolean conflict = routers.getFirst().protocol() == Protocol.HTTP
                 && routers.stream().map(Router::tlsOptions).distinct().count() > 1;

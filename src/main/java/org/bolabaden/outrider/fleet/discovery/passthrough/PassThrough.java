@@ -52,7 +52,7 @@ public final class PassThrough implements AutoCloseable {
         this.templates = templates;
         this.changed = changed;
         this.disk = PassthroughFile.in(stateDirectory);
-        this.kept = new StateWriter(events, "no further name is passed through, and none moves to another node");
+        this.kept = new StateWriter(events, "no new host name gets TLS passthrough, and none moves to another node");
         this.stored = disk.read();
         this.checks = new PassthroughChecks(stored.proven(), relaysInUse(templates), edges, changed, events);
         this.purging = stored.leases().serial() == 0 && passesOn(templates);

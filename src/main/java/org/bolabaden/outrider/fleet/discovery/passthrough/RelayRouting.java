@@ -36,7 +36,7 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortP
                 .flatMap(
                         claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
                                 ? Optional.of(
-                                        "Traefik gives a host with client certificates straight to this node's copy")
+                                        "Traefik routes an mTLS host straight to this node's copy")
                                 : choice.local()
                                         .usingClientAddress(claim.name())
                                         .map(
@@ -87,7 +87,8 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortP
         }
         if (links().findAny().isEmpty()) {
             return Optional.of(
-                    "they do not pass this node's HAProxy, which needs builtin:haproxy-tcp, haproxy.socket and a Traefik in the host's network");
+                    "the connections do not go through this node's HAProxy, which needs builtin:haproxy-tcp,"
+                            + " haproxy.socket and a Traefik in the host's network");
         }
         return whyDirect(choice)
                 .or(() -> ownPort(choice)

@@ -124,7 +124,8 @@ record RouteVariants(
                                 .filter(shared.apart()::containsKey)
                                 .map(
                                         via -> "there is no direct link to " + node + ", and " + via
-                                                + " on the way there has another application under this name; remove that one, or fix the link"));
+                                                + " (the relay node) has another application under this name;"
+                                                + " remove that application, or fix the link"));
     }
 
     /** Returns the parts of the node's offer that this release does not know, with the remedy. */

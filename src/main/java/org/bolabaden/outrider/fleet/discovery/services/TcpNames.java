@@ -70,6 +70,6 @@ public record TcpNames(Set<String> hosts) {
                 .map(node -> new UnservedRoute(
                         new Forwarding.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),
                         node,
-                        "a TCP router of this node has the same name, and keeps it"));
+                        "a TCP router of this node has the same host name, and takes precedence"));
     }
 }

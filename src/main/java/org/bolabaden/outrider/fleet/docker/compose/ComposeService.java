@@ -134,7 +134,7 @@ final class ComposeService {
                             : WrittenPorts.read(text(written)));
         } catch (IllegalArgumentException unreadable) {
             variables.missing(written.toString()).ifPresent(this::unset);
-            leaveOut("a port of it cannot be read, expected one such as \"8080:80\"");
+            leaveOut("one of its ports cannot be read, expected one such as \"8080:80\"");
         }
     }
 

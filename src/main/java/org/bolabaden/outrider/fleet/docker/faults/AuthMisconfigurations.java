@@ -195,7 +195,8 @@ final class AuthMisconfigurations {
                         "no password can match a user of the auth middleware " + login.name(),
                         "the labels of " + one.container().place()
                                 + " give that user no complete bcrypt, MD5 or SHA-1 hash",
-                        "Make the line by 'htpasswd -nB USER'. Double each $ in a Compose file, and nowhere else."));
+                        "Generate the entry with 'htpasswd -nB USER'. Double each $ in a Compose file, and"
+                                + " nowhere else."));
     }
 
     private static String label(Router router, List<String> more) {

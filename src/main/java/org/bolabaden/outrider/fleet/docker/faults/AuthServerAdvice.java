@@ -66,7 +66,8 @@ public record AuthServerAdvice(List<Container> running, TraefikConfig traefik, O
         }
         if (isTraefikInDockersNetwork()) {
             return server.map(one -> "Traefik finds " + name
-                    + " only in a network that both have joined. Compare their 'networks:', and see that it listens at port "
+                    + " only in a network that both have joined. Compare their 'networks:', and check that the auth"
+                    + " server listens at port "
                     + port + ".");
         }
         String unknown = "Traefik is in the host's network, where Docker does not resolve the name " + name + ". ";

@@ -64,7 +64,7 @@ record DropReason(String kind, String why, String next) {
         }
         return Optional.of(new DropReason(
                 "old_label",
-                "the label " + asked.label() + " of " + asked.container().place() + " is one of Traefik 1",
+                "the label " + asked.label() + " of " + asked.container().place() + " is Traefik 1 syntax",
                 set(asked.prefix() + "rule", asked.rule())
                         + " Translate its other labels too, above all those for authentication or paths."));
     }
@@ -105,7 +105,7 @@ record DropReason(String kind, String why, String next) {
                 .map(label -> new DropReason(
                         "unknown_label",
                         "it does not know the label " + label + " of " + container.place(),
-                        "Remove the label '" + label + "', or correct it by Traefik's reference of Docker labels."));
+                        "Remove the label '" + label + "', or look up the correct name in Traefik's documentation."));
     }
 
     private static TraefikConfigTree services(DeclaredRouter asked) {

@@ -89,7 +89,7 @@ public final class DroppedRouters {
                                 RequestPathStep.OWNER_ROUTER,
                                 told.kind(),
                                 "a container that Traefik leaves out",
-                                "Traefik on " + self + " makes no router, because " + told.why(),
+                                "Traefik on " + self + " has not created the router, because " + told.why(),
                                 told.next(),
                                 !served.contains(host))));
     }

@@ -34,7 +34,7 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
 
     /** Why a port is not bound. */
     public static final String PORT_TAKEN =
-            "another program listens there on this node, expected a port that is free on each";
+            "another program listens there on this node, expected a port that is free on each node";
 
     private static final String NAME = "containers.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "containers");

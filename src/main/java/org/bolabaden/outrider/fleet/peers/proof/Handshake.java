@@ -28,8 +28,8 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
             "HTTP 401: the peer wants the raw token, as earlier Outrider releases do, but has not"
                     + " authenticated to this node, so the token is not sent: upgrade Outrider there, or reach it by https";
     static final String UNPROVEN =
-            "its answer does not prove that it knows the token of peers.token_file, so that it may be"
-                    + " another machine's: set the same one there";
+            "its answer does not prove that it knows the token of peers.token_file, so it may come from"
+                    + " another machine: set the same token on that peer";
 
     /** The credentials that a request to a peer carries. */
     public sealed interface Ask {

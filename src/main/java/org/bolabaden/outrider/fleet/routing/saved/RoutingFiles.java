@@ -37,7 +37,8 @@ public final class RoutingFiles {
         this.containers =
                 new StateWriter(events, "after a restart, services of containers of other nodes would not be known");
         this.owners =
-                new StateWriter(events, "after a restart, the names of dead nodes would go back to them for a while");
+                new StateWriter(events, "after a restart, host names would be assigned to their dead nodes again"
+                        + " for a while");
         this.gone = new StateWriter(events, "after a restart, stopped and forgotten names would not be known");
         this.holders = new StateWriter(
                 events,
@@ -72,7 +73,7 @@ public final class RoutingFiles {
             return KnownOffers.in(stateDirectory).read();
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage() + "; services of labels are known once the nodes answer"));
+                    .reason(unreadable.getMessage() + "; services from labels are unknown until the nodes answer"));
             return Map.of();
         }
     }
@@ -82,7 +83,8 @@ public final class RoutingFiles {
             return KnownContainers.read(stateDirectory);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage() + "; services of containers are known once the nodes answer"));
+                    .reason(unreadable.getMessage() + "; services from containers are unknown until the"
+                            + " nodes answer"));
             return KnownContainers.NONE;
         }
     }

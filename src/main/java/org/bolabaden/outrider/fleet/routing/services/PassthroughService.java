@@ -104,7 +104,7 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
                 .map(why -> Cause.ofService(
                         CauseKind.SPLIT_HOST,
                         service.name().value(),
-                        "the paths of " + copies.name().host() + " lie on different nodes",
+                        "the paths of " + copies.name().host() + " are served by different nodes",
                         why + "; with client certificates, a client's connection goes to one node as a whole",
                         "Run all containers of this host on the same nodes, or give each part a host name of its own.",
                         now));

@@ -149,7 +149,7 @@ final class RuleParser {
             throw wrong(
                     encoded
                             ? "expected a plain character"
-                            : "in double quotes a backslash is doubled: not an escape of Go");
+                            : "backslashes in double quotes must be doubled: invalid Go escape");
         }
         return "\\" + next;
     }

@@ -33,7 +33,7 @@ public sealed interface Shape {
     /** A scalar value, or a list of texts. */
     enum Plain implements Shape {
         TEXT("text"),
-        TEXTS("a list of texts"),
+        TEXTS("a list of strings"),
         WHOLE("a whole number"),
         TRUTH("true or false"),
         DURATION("a duration such as 500ms or 1m30s");

@@ -145,7 +145,7 @@ class CloudflareZoneTest {
         assertThat(failure(zone(Map.of())))
                 .hasMessageContaining("there is no API token, expected CF_API_TOKEN in the environment or in ");
         assertThat(failure(zone(Map.of("CF_API_TOKEN", "two words"))))
-                .hasMessageContaining("characters that no token has")
+                .hasMessageContaining("has invalid characters")
                 .hasMessageNotContaining("two words");
     }
 
@@ -205,7 +205,7 @@ class CloudflareZoneTest {
                 ZoneException.class, () -> zone().apply(new Change.Create(record, Purpose.PUBLISH, "test")));
 
         assertThat(wrong)
-                .hasMessageContaining("the zone made www.example.com.example.org of www.example.com")
+                .hasMessageContaining("the zone created www.example.com.example.org instead of www.example.com")
                 .hasMessageContaining("CF_ZONE_ID");
         assertThat(api.records()).isEmpty();
     }

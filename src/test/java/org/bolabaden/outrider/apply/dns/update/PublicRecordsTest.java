@@ -330,7 +330,7 @@ class PublicRecordsTest {
 
         records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT, true)));
 
-        awaitComplaint("www.example.org A: the name leads to 2001:db8:0:0:0:0:0:80");
+        awaitComplaint("www.example.org A: the name resolves to 2001:db8:0:0:0:0:0:80");
         awaitEvent("dns_refused");
         assertThat(api.changes()).isEmpty();
     }

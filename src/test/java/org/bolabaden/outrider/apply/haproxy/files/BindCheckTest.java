@@ -35,7 +35,8 @@ class BindCheckTest {
 
             assertThat(check().problems(List.of(candidates.builtin("a.cfg", text))))
                     .containsExactly(directory.resolve("a.cfg") + ": bind 127.0.0.1:" + held.getLocalPort()
-                            + ": the port is in use by another program; stop that, or give another port or address to"
+                            + ": the port is in use by another program; stop that program, or give another port"
+                                + " or address to"
                             + " bind");
 
             candidates.onDisk("a.cfg", text);
@@ -74,7 +75,7 @@ class BindCheckTest {
         assertThat(check().problems(List.of(candidates.builtin(
                         "a.cfg", "listen a\n\tbind 192.0.2.77:8080,[2001:db8::77]:8080 ssl crt x\n"))))
                 .hasSize(2)
-                .allMatch(problem -> problem.contains("is no address of this machine"));
+                .allMatch(problem -> problem.contains("is not an address of this machine"));
     }
 
     @Test

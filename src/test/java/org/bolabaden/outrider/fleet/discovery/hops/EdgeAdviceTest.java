@@ -82,7 +82,7 @@ class EdgeAdviceTest {
                 .contains(
                         "allowACMEByPass: true on Traefik's entry point web",
                         "TLS-ALPN-01",
-                        "cert_resolver in watcher.yaml, as labels have it: le",
+                        "cert_resolver in watcher.yaml, to match your labels: le",
                         "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2",
                         "--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
                         "trusted proxies",

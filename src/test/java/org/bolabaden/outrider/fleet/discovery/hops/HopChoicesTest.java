@@ -178,7 +178,7 @@ class HopChoicesTest {
                         at("10.8.0.1"),
                         true,
                         new EdgeFacts.OfEntryPoint(List.of("0.0.0.0/0"), List.of(), List.of(), List.of(), "")));
-        isRefused("trusts that header from 0.0.0.0/0");
+        isRefused("trusts X-Forwarded-For from 0.0.0.0/0");
     }
 
     @Test

@@ -52,7 +52,7 @@ class HopChoicesTrustTest {
     void oneRangeThatTheOwnerDoesNotBelieveRefusesTheRoute(String range) {
         fleet.has(1, believing(CDN, range));
 
-        assertThat(refusal().orElseThrow()).contains("trusts that header from " + range + ", and node3 does not");
+        assertThat(refusal().orElseThrow()).contains("trusts X-Forwarded-For from " + range + ", and node3 does not");
     }
 
     @Test
@@ -70,7 +70,7 @@ class HopChoicesTrustTest {
         fleet.reaches(2);
         fleet.reachesNode3ByWayOfNode2();
 
-        assertThat(refusal().orElseThrow()).contains("relayed through node2, which does not trust that header");
+        assertThat(refusal().orElseThrow()).contains("relayed through node2, which does not trust X-Forwarded-For");
     }
 
     @Test

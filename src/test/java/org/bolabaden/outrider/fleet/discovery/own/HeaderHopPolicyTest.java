@@ -105,7 +105,7 @@ class HeaderHopPolicyTest {
                 "past           | false | past@docker reads X-Forwarded-For",
                 "depth          | true  | depth@docker reads X-Forwarded-For",
                 "office         | true  | does not allow all nodes",
-                "nodes, private | true  | not one list"
+                "nodes, private | true  | not the same for all"
             })
     void whatMayJudgeByAddressNeedsTheVisitorsOwnAndIsNamed(String middlewares, boolean certain, String cause) {
         HeaderHopRequirements needs = behind(middlewares);

@@ -45,7 +45,7 @@ class LocalOnlyRulesTest {
     void aRouterThatTraefikHasDisabledStaysAtHome() {
         assertThat(whyAtHome("service: app, status: enabled")).isEmpty();
         assertThat(whyAtHome("service: app, status: disabled"))
-                .hasValue("Traefik found a mistake in it, and does not serve it");
+                .hasValue("Traefik found a mistake in this router, and does not serve it");
     }
 
     @Test
@@ -98,6 +98,6 @@ class LocalOnlyRulesTest {
     @Test
     void tlsOptionsThatNoFileShowsKeepTheRouterAtHome() {
         assertThat(whyAtHome("service: app, tls: {options: mtls@file}").orElseThrow())
-                .startsWith("its TLS options mtls@file are not in a file");
+                .startsWith("its TLS options mtls@file are not defined in");
     }
 }

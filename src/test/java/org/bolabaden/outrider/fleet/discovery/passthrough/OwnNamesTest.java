@@ -133,7 +133,7 @@ class OwnNamesTest {
         assertThat(names.kept())
                 .extracting(UnsharedTcpRouter::router, UnsharedTcpRouter::reason)
                 .containsExactly(
-                        tuple("store@docker", "Traefik gives store.example.org to the HTTP router site@docker"));
+                        tuple("store@docker", "Traefik routes store.example.org to the HTTP router site@docker"));
     }
 
     @ParameterizedTest

@@ -74,7 +74,7 @@ class RelayRoutingTest {
                         .router()
                         .owner())
                 .contains(edgeOf(FIRST));
-        assertThat(node.outcome().lasting().get(STORE)).contains("do not pass this node's HAProxy");
+        assertThat(node.outcome().lasting().get(STORE)).contains("do not go through this node's HAProxy");
     }
 
     @Test

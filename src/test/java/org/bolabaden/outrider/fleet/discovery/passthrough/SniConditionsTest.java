@@ -66,6 +66,6 @@ class SniConditionsTest {
                 .containsExactly(tuple(Standing.KEPT, ""));
         assertThat(names.kept())
                 .singleElement()
-                .matches(router -> router.reason().contains("cannot take over its rule"));
+                .matches(router -> router.reason().contains("cannot use its rule"));
     }
 }

@@ -92,7 +92,7 @@ class RouteVariantsTest {
 
         assertThat(variants().variant()).isEmpty();
         assertThat(variants().unserved().orElseThrow().reason())
-                .contains("no direct link to node3", "node2 on the way there has another application");
+                .contains("no direct link to node3", "node2 (the relay node) has another application");
     }
 
     @Test

@@ -100,7 +100,7 @@ class RuleTest {
             HTTP ; Path(`a`)                  ; Path is 'a', expected a path
             HTTP ; PathRegexp(`(?=a)`)        ; the regular expression of PathRegexp is wrong
             HTTP ; Host('a')                  ; expected an argument in backticks or double quotes at character 6
-            HTTP ; Host("a\\.b")              ; in double quotes a backslash is doubled
+            HTTP ; Host("a\\.b")              ; backslashes in double quotes must be doubled
             HTTP ; Host(`a                    ; the backtick is not closed
             HTTP ; Host(`a`) Host(`b`)        ; expected && or || or the end at character 11
             HTTP ; Host(`a`) &&               ; expected a matcher

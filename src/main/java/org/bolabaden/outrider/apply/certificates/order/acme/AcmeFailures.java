@@ -46,7 +46,7 @@ public final class AcmeFailures {
             case UnknownHostException unknown ->
                 new OrderException(
                         reached,
-                        authority + " cannot be reached: its name has no address",
+                        authority + " cannot be reached: its host name does not resolve",
                         CHECK_REACHABILITY,
                         retryAfter);
             case ConnectException closed ->
@@ -97,7 +97,8 @@ public final class AcmeFailures {
     private static String remedy(String type) {
         return switch (type) {
             case "rateLimited" -> "the fleet waits as long as the CA asks";
-            case "connection" -> "open port 80 on every node that the name leads to, and take dead nodes out of DNS";
+            case "connection" -> "open port 80 on every node that the name resolves to, and take dead nodes"
+                    + " out of DNS";
             case "dns" -> "check the name in public DNS";
             case "unauthorized", "incorrectResponse" ->
                 "check that public DNS resolves the name only to this fleet's nodes";

@@ -81,7 +81,7 @@ public record SelfTestResult(String name, List<InetAddress> addresses, List<Miss
         }
         String remedy = first.redirected()
                 ? "if that is a node, set allowACMEByPass: true at its Traefik's HTTP entry point; else correct the name in DNS"
-                : "let the name lead only to nodes that run Outrider with certificates.email";
+                : "point the name in DNS only at nodes that run Outrider with certificates.email";
         return "this node's own test gets " + (first.status() == 200 ? "another page" : first.status()) + " from "
                 + where + (first.redirected() ? ", which redirects to HTTPS: " : ": ") + obstacle.orElse(remedy);
     }
