@@ -201,7 +201,7 @@ class BrokenPushIT {
                 }),
                 kind(
                         "names that collide",
-                        "differ in case alone",
+                        "differ only in case",
                         to -> to.write("registry/services.d/A.yaml", "").push("-S")),
                 kind(
                         "a name with a line break",

@@ -208,7 +208,7 @@ class RenderedHaproxyIT {
                 """.formatted(its)));
         Artefact.Ended lint = Artefact.run("lint", "--config", directory.toString());
         assertThat(lint.exit()).as(lint.err()).isZero();
-        assertThat(lint.err()).contains("warning: tcp.store: port " + its + " is left to the local server");
+        assertThat(lint.err()).contains("warning: tcp.store: port " + its + " is used by the local server");
 
         start();
         try (TestingRedis redis = new TestingRedis(directory, its, "--bind", "0.0.0.0")) {

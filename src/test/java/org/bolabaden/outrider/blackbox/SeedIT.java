@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every example of the first user's design document, word for word, on each of his three nodes. */
 @Execution(ExecutionMode.CONCURRENT)
 class SeedIT {
-    private static final String PORT_IS_LEFT = "warning: tcp.redis-main: port 6379 is left to the local server ";
+    private static final String PORT_IS_LEFT = "warning: tcp.redis-main: port 6379 is used by the local server ";
 
     @TempDir
     Path directory;

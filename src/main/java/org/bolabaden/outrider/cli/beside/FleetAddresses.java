@@ -30,8 +30,8 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         if (entryPoint.proxyProtocol().insecure()) {
             lacks.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
             lacks.warnings.add(
-                    "the entry point " + name + " trusts every client's PROXY header. If a load balancer stands"
-                            + " in front of it, add that one's address to trustedIPs too");
+                    "the entry point " + name + " trusts every client's PROXY header. If a load balancer is in"
+                            + " front of it, add the load balancer's address to trustedIPs too");
         }
         if (entryPoint.notAppendXForwardedFor()) {
             lacks.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));

@@ -82,7 +82,7 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
     private static Path onHost(TraefikContainer traefik, Path path) throws UnknownTraefikException {
         return traefik.onHost(path)
                 .orElseThrow(() -> new UnknownTraefikException(path + " of " + traefik
-                        + " is in a tmpfs or in a volume of another driver than local, where Outrider cannot write:"
+                        + " is in a tmpfs or in a volume whose driver is not 'local', where Outrider cannot write:"
                         + " mount a directory of the host there"));
     }
 }

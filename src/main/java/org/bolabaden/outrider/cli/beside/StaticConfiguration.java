@@ -34,7 +34,7 @@ record StaticConfiguration(SettingsForm form, TraefikConfigTree tree, Optional<P
     static StaticConfiguration of(TraefikContainer traefik, ContainerFiles files) throws IOException {
         // If "sh -c" starts Traefik, "docker inspect" does not show the flags that Traefik really gets.
         if (traefik.words().stream().anyMatch(word -> word.matches("-[a-z]{0,3}c"))) {
-            throw new UnknownTraefikException(traefik + " starts Traefik by a shell, so its settings are unknown:"
+            throw new UnknownTraefikException(traefik + " starts Traefik through a shell, so its settings are unknown:"
                     + " give Traefik's flags as the container's command, or in a traefik.yml");
         }
         for (Path path : candidates(traefik)) {

@@ -60,7 +60,7 @@ public final class TraefikRequirements {
     private void warnOfRelease() {
         if (version.isEmpty()) {
             lacks.warnings.add(
-                    "the image of " + traefik + " does not tell Traefik's release; Outrider needs Traefik 3");
+                    "the image of " + traefik + " does not show Traefik's version; Outrider needs Traefik 3");
         }
         if (version.filter(known -> !known.isAtLeast(SHARES_CHALLENGES)).isPresent()
                 && settings.tree().at("certificatesResolvers").items().stream()

@@ -10,7 +10,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description =
-                "Forgets a name whose container or node is gone: its alert is resolved, and another copy may take over.")
+                "Forgets a service whose container or node is gone: its alert is resolved, and another copy may"
+                        + " take over.")
 public final class ForgetCommand extends JsonCommand {
 
     @Parameters(paramLabel = "NAME", description = "A service, a host name or a port")

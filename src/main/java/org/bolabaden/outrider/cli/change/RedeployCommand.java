@@ -44,7 +44,7 @@ public final class RedeployCommand extends BaseCommand {
             names = "--timeout",
             paramLabel = "TIME",
             description = "How long to wait for sessions to end, and for the new container (default: 60s, not counting"
-                    + " the time in which Docker calls it starting)")
+                    + " the time while its Docker health status is 'starting')")
     private @Nullable String timeout;
 
     @Override

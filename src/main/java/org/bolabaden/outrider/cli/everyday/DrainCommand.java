@@ -50,7 +50,7 @@ public final class DrainCommand extends JsonCommand {
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "How long to wait (default: 60s, and 2m for a closed site)")
+            description = "How long to wait (default: 60s, and 2m for a site in maintenance mode)")
     private @Nullable String timeout;
 
     @Option(names = "--force", description = "Drain even the last healthy backend of a service, or a primary")

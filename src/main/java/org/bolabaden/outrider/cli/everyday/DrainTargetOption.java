@@ -12,7 +12,7 @@ final class DrainTargetOption {
             description = "A node, a service, or one backend")
     private String name = "";
 
-    @Option(names = "--kind", paramLabel = "KIND", description = "node, service or backend, if several have that name")
+    @Option(names = "--kind", paramLabel = "KIND", description = "node, service or backend, if the name is ambiguous")
     private String kind = "";
 
     String name() {

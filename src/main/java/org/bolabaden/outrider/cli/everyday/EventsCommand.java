@@ -35,7 +35,7 @@ public final class EventsCommand extends JsonCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only since then: 10m, 2h, or a time such as 2026-11-28T10:00:00Z")
+            description = "Start time: 10m, 2h, or a time such as 2026-11-28T10:00:00Z")
     private @Nullable String since;
 
     /** The values of {@code --level}, in lower case as the user types them. */

@@ -15,10 +15,10 @@ import picocli.CommandLine.Parameters;
         name = "withdraw",
         description = {
             "Removes the records of another node, which is dead or drained.",
-            "Exit code 1 if one stays, because this node has no record of that name."
+            "Exit code 1 if a record is kept because this node has no record of its own for that name."
         })
 final class DnsWithdrawCommand extends BaseCommand {
-    @Parameters(paramLabel = "NODE", description = "The node, as its records' tags name it")
+    @Parameters(paramLabel = "NODE", description = "The node's name, as in the tags of its DNS records")
     private String node = "";
 
     @Override

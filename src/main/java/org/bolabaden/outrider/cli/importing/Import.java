@@ -44,7 +44,7 @@ public record Import(String node, RunningRouters traefik) {
     /** Returns the comment that stands above the import of these files; empty if they need none. */
     public static String heading(List<SourceFile> sources) {
         return sources.stream().anyMatch(ImportSources::isHaproxy) ? """
-                # This file replaces haproxy.cfg, and lacks what its comments name, such as backup servers.
+                # This file replaces haproxy.cfg, and omits what its comments list, such as backup servers.
                 # To keep your haproxy.cfg, import nothing. This command follows all its backends and servers:
                 #   outrider run --haproxy SOCKET
                 """ : "";

@@ -105,7 +105,8 @@ public record ImportSources(
         if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
-                    "has Go templates ('{{'), expected their values in their place, or --traefik with the API of the Traefik that reads it");
+                    "has Go templates ('{{'), expected the rendered file, or --traefik with the API of the Traefik"
+                            + " that reads it");
             return Optional.empty();
         }
         if (YAML.matcher(unindented(text)).find()) {

@@ -13,18 +13,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code outrider observed} prints the report of a trial with {@code --observe}. */
-@Command(name = "observed", description = "Reports what 'run --observe' would have gained and risked.")
+@Command(name = "observed", description = "Reports the benefits and risks found by a dry run ('run --observe').")
 public final class ObservedCommand extends JsonCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only since then: 2h, 7d, or a time such as 2026-11-28T10:00:00Z")
+            description = "Start time: 2h, 7d, or a time such as 2026-11-28T10:00:00Z")
     private @Nullable String since;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "The most entries of each kind, up to 1000 (default: ${DEFAULT-VALUE})")
+            description = "Maximum number of entries of each kind, up to 1000 (default: ${DEFAULT-VALUE})")
     private int limit = 50;
 
     @Override

@@ -46,7 +46,7 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--profiles", description = "The profiles to run there, such as edge or redis")
         String profiles = "";
 
-        @Option(names = "--container", description = "The container of the host's own Traefik, where several run")
+        @Option(names = "--container", description = "The Traefik container to use, if the host runs several")
         String container = "";
 
         @Option(names = "--dry-run", description = "Run the checks and print the steps, but change nothing")
@@ -155,7 +155,7 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--public-address", description = "The address for its DNS record")
         String publicAddress = "";
 
-        @Option(names = "--container", description = "The container of the host's own Traefik, where several run")
+        @Option(names = "--container", description = "The Traefik container to use, if the host runs several")
         String container = "";
 
         @Option(names = "--dry-run", description = "Run the checks and print the steps, but change nothing")

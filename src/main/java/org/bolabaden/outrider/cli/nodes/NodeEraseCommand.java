@@ -17,13 +17,13 @@ import picocli.CommandLine.Parameters;
         hidden = true,
         description = {
             "Takes a node and its backends out of services.yaml and the files that it includes.",
-            "Exit code 1 if so many backends go that the sidecar holds the change."
+            "Exit code 1 if this removes so many backends that the change needs confirmation."
         })
 final class NodeEraseCommand extends BaseCommand {
     @Parameters(paramLabel = "NODE")
     private String name = "";
 
-    @Option(names = "--dry-run", description = "Only find out whether that can be done")
+    @Option(names = "--dry-run", description = "Only check whether the node can be removed")
     private boolean dryRun;
 
     @Override
@@ -47,7 +47,7 @@ final class NodeEraseCommand extends BaseCommand {
         edit.texts()
                 .forEach((file, text) -> lines.servicesIn(text)
                         .forEach(service -> terminal()
-                                .remark("warning: " + file + ": " + service + " has no backend but on " + name
+                                .remark("warning: " + file + ": " + service + " has backends only on " + name
                                         + "; give it another one, or delete it")));
         return MassRemovalGuard.suspect(edit.before(), after).isPresent() ? UNHEALTHY : FINE;
     }

@@ -53,7 +53,8 @@ public final class CheckTraefikCommand extends BaseCommand {
             names = "--directory",
             paramLabel = "DIR",
             defaultValue = "/etc/bolabaden/beside/routes",
-            description = "The host's directory to mount into a Traefik that has none (default: ${DEFAULT-VALUE})")
+            description = "The host directory to mount if Traefik has no file provider directory (default:"
+                    + " ${DEFAULT-VALUE})")
     private Path spare = Path.of("/etc/bolabaden/beside/routes");
 
     @Option(

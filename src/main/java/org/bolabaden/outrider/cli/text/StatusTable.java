@@ -119,7 +119,8 @@ public final class StatusTable {
                 .ifPresentOrElse(
                         overview -> VerdictText.printCauses(terminal, overview, causes),
                         () -> terminal.remark(
-                                "an earlier release of Outrider runs, which names no causes: restart it, or see 'outrider status --json'"));
+                                "an earlier release of Outrider runs, which does not report causes: restart it, or"
+                                        + " see 'outrider status --json'"));
     }
 
     /** Prints a warning if the node seems to be cut off from the network. */

@@ -98,7 +98,7 @@ final class Clone {
     void verify(String commit, Path allowedSigners) throws FetchException {
         if (!Files.isReadable(allowedSigners)) {
             throw FetchException.refused("allowed_signers_file " + QuotableText.missing(allowedSigners)
-                    + " cannot be read, so no signature can be verified; see that it is there and readable by"
+                    + " cannot be read, so no signature can be verified; check that the file exists and is readable by"
                     + " this user");
         }
         try {

@@ -74,14 +74,16 @@ record CommitFiles(List<Entry> entries) {
 
     private static Optional<String> fault(Entry entry) {
         if (entry.mode().equals(UNKNOWN)) {
-            return Optional.of("has '" + shown(entry) + "', which is listed in a way that is not known" + REMEDY);
+            return Optional.of("has '" + shown(entry) + "', which git lists in an unknown format" + REMEDY);
         }
         if (entry.name().codePoints().anyMatch(c -> PrintableText.isHidden(c) || c == 0xFFFD)) {
             return Optional.of("has a file whose name is not plain text in UTF-8" + REMEDY);
         }
         return switch (entry.mode()) {
-            case "120000" -> Optional.of("has the symbolic link '" + shown(entry) + "', and none is followed" + REMEDY);
-            case "160000" -> Optional.of("has the submodule '" + shown(entry) + "', and none is fetched" + REMEDY);
+            case "120000" -> Optional.of("has the symbolic link '" + shown(entry) + "', but links are not"
+                    + " supported" + REMEDY);
+            case "160000" -> Optional.of("has the submodule '" + shown(entry) + "', but submodules are not"
+                    + " supported" + REMEDY);
             default -> Optional.empty();
         };
     }
@@ -97,7 +99,7 @@ record CommitFiles(List<Entry> entries) {
             String other = seen.put(entry.name().toLowerCase(Locale.ROOT), entry.name());
             if (other != null) {
                 return Optional.of("has '" + PrintableText.escaped(other, LONGEST_SHOWN) + "' and '" + shown(entry)
-                        + "', which differ in case alone" + REMEDY);
+                        + "', which differ only in case" + REMEDY);
             }
         }
         return Optional.empty();

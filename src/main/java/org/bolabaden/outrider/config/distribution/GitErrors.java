@@ -18,23 +18,25 @@ final class GitErrors {
     private static final List<Map.Entry<Pattern, String>> REMEDIES = List.of(
             Map.entry(
                     Pattern.compile("could not read (Username|Password)|Authentication failed|error: 40[13]"),
-                    "see that token_file holds a token that may read the repository"),
+                    "check that token_file holds a token that can read the repository"),
             Map.entry(
                     Pattern.compile("Permission denied"),
-                    "see that key_file is a key that may read the repository, readable by this user alone"),
+                    "check that key_file is a key with access to the repository, and that only this user can read it"),
             Map.entry(
                     Pattern.compile("Host key verification failed|host key"),
-                    "put the server's present key into known_hosts_file"),
+                    "put the server's current host key into known_hosts_file"),
             Map.entry(
                     Pattern.compile("error: 30[1278]"),
-                    "it was renamed or moved, or wants https or .git at its end: write its present URL as repo"),
+                    "it was renamed or moved, or its URL needs https:// or a .git suffix: set 'repo' to the"
+                            + " current URL"),
             Map.entry(
                     Pattern.compile("dubious ownership"),
                     "on its machine, run: git config --system --add safe.directory PATH"),
             Map.entry(
                     Pattern.compile("[Rr]epository.* not found|does not appear to be a git repository"),
-                    "see that repo is right, and that this token or key may see it"),
-            Map.entry(Pattern.compile("error: 429"), "the host limits requests: raise interval"),
+                    "check that 'repo' is correct, and that the token or key has access to it"),
+            Map.entry(Pattern.compile("error: 429"), "the git server rate-limits requests: raise interval in"
+                    + " distribution.yaml"),
             Map.entry(
                     Pattern.compile("certificate"),
                     "renew the server's certificate, or name its CA in the variable GIT_SSL_CAINFO"));

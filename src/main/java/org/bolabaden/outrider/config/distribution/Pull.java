@@ -108,7 +108,7 @@ public final class Pull implements AutoCloseable {
         } catch (IOException disk) {
             throw FetchException.failed(
                     home + ": cannot be written (" + disk.getClass().getSimpleName() + ": " + disk.getMessage()
-                            + "); see that the disk has room and this user may write there");
+                            + "); check that the disk has free space and this user may write there");
         }
     }
 

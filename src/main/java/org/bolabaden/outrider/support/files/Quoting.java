@@ -16,7 +16,7 @@ public final class Quoting {
                 // A single quote is written by closing the quotes, escaping it, and opening them again.
                 quoted.append("'\\''");
             } else if (c < ' ' || c == 0x7f) {
-                throw new IllegalArgumentException("a control character cannot stand in haproxy.cfg");
+                throw new IllegalArgumentException("a control character is not allowed in haproxy.cfg");
             } else {
                 quoted.append(c);
             }
@@ -37,7 +37,7 @@ public final class Quoting {
             } else if (c >= ' ' && c <= '~' && c != '{' && c != '}') {
                 quoted.append((char) c);
             } else if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
-                throw new IllegalArgumentException("half a character cannot stand in a YAML file");
+                throw new IllegalArgumentException("an unpaired Unicode surrogate is not allowed in a YAML file");
             } else {
                 quoted.append(c > 0xffff ? "\\U%08x".formatted(c) : "\\u%04x".formatted(c));
             }

@@ -63,7 +63,7 @@ public final class UnixAddress implements AutoCloseable {
                 }
             }
         }
-        throw new IOException(directory + ": the path is longer than a socket's may be (" + LONGEST + " bytes)");
+        throw new IOException(directory + ": the path exceeds the limit for a UNIX socket (" + LONGEST + " bytes)");
     }
 
     private static boolean leadsTo(Path descriptor, Path directory) {

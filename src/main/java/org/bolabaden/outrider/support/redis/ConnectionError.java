@@ -35,7 +35,8 @@ public final class ConnectionError {
                         "connection closed: " + text + "; expected a Redis or a Sentinel: see what listens there";
                     case RedisRefusedException refusal
                     when refusal.isOfLogin() ->
-                        REFUSED_LOGIN + " (" + refusal.code() + "): see that the password file has its password";
+                        REFUSED_LOGIN + " (" + refusal.code() + "): check that the password file has the right"
+                                + " password";
                     case RedisRefusedException refusal -> "refused: " + text;
                     case NoSuchFileException none -> QuotableText.missing(Path.of(text)) + " does not exist";
                     case AccessDeniedException none -> text + " may not be read";

@@ -95,7 +95,7 @@ public final class EnvironmentFile {
                 if (assignment.matches()) {
                     text(assignment.group(2).strip(), at);
                 } else if (!IGNORED.matcher(lines.get(at)).matches()) {
-                    mistakes.add(place(at) + ": is not read, expected NAME=VALUE; a value has to end in its own line");
+                    mistakes.add(place(at) + ": is not read, expected NAME=VALUE; a value cannot span several lines");
                 }
             } catch (IOException unclear) {
                 mistakes.add(String.valueOf(unclear.getMessage()));
@@ -116,7 +116,7 @@ public final class EnvironmentFile {
         if (plain.indexOf('#') >= 0) {
             throw new IOException(
                     place(at) + ": there is a '#' inside of the value; expected a space before it if a comment"
-                            + " begins there, or quotes round the value if it is part of it");
+                            + " begins there, or quotes around the value if it is part of it");
         }
         return plain;
     }

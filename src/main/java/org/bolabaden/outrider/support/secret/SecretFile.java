@@ -75,7 +75,7 @@ public final class SecretFile {
             requireKept(file);
             return PlainFile.bytes(file, longest);
         } catch (PlainFile.UnfitException unfit) {
-            throw new IOException(file + ": " + unfit.getMessage() + ", so that it is no secret", unfit);
+            throw new IOException(file + ": " + unfit.getMessage() + ", so it cannot be used as a secret", unfit);
         } catch (NoSuchFileException missing) {
             throw new IOException(QuotableText.missing(file) + ": no such file", missing);
         } catch (AccessDeniedException denied) {
@@ -91,7 +91,8 @@ public final class SecretFile {
     public static void requireKept(Path file) throws IOException {
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
         if (mode.stream().anyMatch(WRITERS::contains)) {
-            throw new IOException(file + ": others than its owner may write it (" + PosixFilePermissions.toString(mode)
+            throw new IOException(file + ": users other than its owner may"
+                    + " write it (" + PosixFilePermissions.toString(mode)
                     + "), so that it is not secret; expected chmod go-w");
         }
     }

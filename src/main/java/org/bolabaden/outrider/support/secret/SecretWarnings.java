@@ -59,7 +59,7 @@ public final class SecretWarnings {
     private static Optional<String> ofGuessing(String setting, Path file, String line) {
         return TRIED.contains(setting) && line.strip().length() < SHORTEST
                 ? Optional.of(file + ": the token is shorter than " + SHORTEST
-                        + " characters, so that it can be guessed; expected a long random one, as from openssl rand"
+                        + " characters, so it can be guessed; expected a long random one, as from openssl rand"
                         + " -hex 32")
                 : Optional.empty();
     }
@@ -69,13 +69,15 @@ public final class SecretWarnings {
         if (spaceCounts && !line.equals(line.strip())) {
             doubts.add(
                     file
-                            + ": the password begins or ends with a space, which is part of it; expected none unless it is meant");
+                            + ": the password begins or ends with a space, which is part of it; remove the space"
+                            + " unless it is intended");
         }
         if (IN_QUOTES.matcher(line.strip()).matches()) {
-            doubts.add(file + ": the secret is in quotes, which are part of it; expected none unless they are meant");
+            doubts.add(file + ": the secret is in quotes, which are part of it; remove the quotes unless they are"
+                    + " intended");
         }
         if (UNSEEN.matcher(line.strip()).find()) {
-            doubts.add(file + ": the secret has an invisible character, which is part of it; type it anew");
+            doubts.add(file + ": the secret has an invisible character, which is part of it; retype the secret");
         }
         return doubts;
     }

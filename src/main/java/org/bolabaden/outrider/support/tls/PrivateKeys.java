@@ -52,7 +52,7 @@ public final class PrivateKeys {
                 .flatMap(kind -> of(kind, key).stream())
                 .findFirst()
                 .orElseThrow(() -> new UnusablePemException(
-                        "not a private key of a kind that is known: " + String.join(", ", KINDS)));
+                        "not a private key of a supported type: " + String.join(", ", KINDS)));
     }
 
     private static Optional<PrivateKey> of(String kind, PKCS8EncodedKeySpec key) {

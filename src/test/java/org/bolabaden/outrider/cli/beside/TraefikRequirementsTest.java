@@ -276,7 +276,7 @@ class TraefikRequirementsTest {
         assertUnknown(complete("").image("traefik").label("org.opencontainers.image.version", "v2.10.7"), "2.10.7");
         assertUnknown(complete("").network("container:vpn"), "the network of another container");
         assertUnknown(complete("").label("com.docker.swarm.service.name", "proxy"), "Swarm");
-        assertUnknown(with("sh -c traefik"), "by a shell");
+        assertUnknown(with("sh -c traefik"), "through a shell");
         assertUnknown(with("--api"), "no entry point");
         assertUnknown(with("").file("/traefik.toml", "token = secret"), "/traefik.toml is not valid TOML");
         assertUnknown(with(HTTPS + "--providers.file.directory=/a").volume("rexray", "/x", "/a"), "cannot write");

@@ -57,7 +57,7 @@ class CommitFilesTest {
     void nothingThatIsListedInAnUnknownWayIsLeftUnjudged() {
         assertThat(CommitFiles.of(file("services.yaml", 1) + "040000 tree " + HASH + "\tdirectory\0")
                         .fault())
-                .hasValueSatisfying(fault -> assertThat(fault).contains("listed in a way that is not known"));
+                .hasValueSatisfying(fault -> assertThat(fault).contains("git lists in an unknown format"));
         assertThat(CommitFiles.of("100644 blob " + HASH + " 99999999999999999999\thuge\0")
                         .fault())
                 .isPresent();

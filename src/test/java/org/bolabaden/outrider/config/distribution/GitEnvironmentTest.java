@@ -104,8 +104,8 @@ class GitEnvironmentTest {
 
         assertThat(GitErrors.line("git fetch", new Result.Ended(128, said)))
                 .isEqualTo(
-                        "git fetch: fatal: Authentication failed for 'https://example.org/x.git/'; see that token_file"
-                                + " holds a token that may read the repository");
+                        "git fetch: fatal: Authentication failed for 'https://example.org/x.git/'; check that"
+                                + " token_file holds a token that can read the repository");
     }
 
     @Test

@@ -174,7 +174,7 @@ class PullTest {
                 .write("sub/A.yaml", "A")
                 .write("sub/a.yaml", "a")
                 .push();
-        assertRefused("differ in case alone");
+        assertRefused("differ only in case");
 
         repository.delete("sub").push();
         assertRefused("no file in 'sub'");
@@ -297,7 +297,7 @@ class PullTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"301, it was renamed or moved", "404, see that repo", "429, raise interval"})
+    @CsvSource({"301, it was renamed or moved", "404, is correct", "429, raise interval"})
     void whatAHostAnswersComesWithItsRemedy(int status, String remedy) {
         try (ReceivingServer host = new ReceivingServer()) {
             host.answers(status, Map.of("Location", host.url("/new.git/info/refs")), "");

@@ -52,7 +52,7 @@ public record HarmfulEditGuard(RegistryReplica replica, BooleanSupplier byPeers,
                 .ancestorWith(nodes.after().version())
                 .flatMap(old -> harm(nodes, old, fresh))
                 .map(harm -> new HeldChange(
-                        "brings an old services.yaml back", "the fleet has had these files before, and they " + harm));
+                        "brings an old services.yaml back", "these files match an earlier version, and they " + harm));
     }
 
     /** Returns what going back to an earlier edition would undo. A correction of the node list undoes none of these. */

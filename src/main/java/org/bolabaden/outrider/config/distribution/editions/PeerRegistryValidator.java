@@ -69,7 +69,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
     private Optional<String> placeFault(String name, Set<Path> own) throws IOException {
         if (!isPlain(name)) {
             return Optional.of(
-                    "is no name for a file that the nodes share, expected a .yaml, .yml or .json file that is not hidden and is"
+                    "is not a valid name for a shared file, expected a .yaml, .yml or .json file that is not"
+                            + " hidden and is"
                             + " called neither watcher.yaml nor distribution.yaml");
         }
         Path file = base().resolve(name);

@@ -15,6 +15,6 @@ record Replacement(RegistryVersion from, RegistryVersion to, boolean descends, L
     /** Returns the reason of the {@code registry_fetched} event, which says where overwritten local edits are kept. */
     String reason() {
         return "from a peer" + (descends ? "" : ", which had not seen this node's last edit")
-                + (conflicts.isEmpty() ? "" : "; what this node had is kept in " + conflicts);
+                + (conflicts.isEmpty() ? "" : "; this node's version is kept in " + conflicts);
     }
 }

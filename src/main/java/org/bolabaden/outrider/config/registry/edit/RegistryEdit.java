@@ -64,7 +64,7 @@ public final class RegistryEdit {
         try {
             texts.replaceAll(edit);
         } catch (YamlEngineException | IndexOutOfBoundsException unusual) {
-            throw new IOException(settings.source() + " cannot be changed for you; change it by hand", unusual);
+            throw new IOException(settings.source() + " cannot be changed automatically; change it by hand", unusual);
         }
     }
 

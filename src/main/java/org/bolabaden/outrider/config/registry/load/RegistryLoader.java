@@ -169,7 +169,7 @@ public final class RegistryLoader {
                     SourcePosition.startOf(source.path()),
                     "cannot be included in services.yaml, expected " + form.expected()
                             + (included
-                                    ? "; name files of services in 'include' alone, and keep secrets in another directory"
+                                    ? "; list only service files in 'include', and keep secrets in another directory"
                                     : ""));
         } else {
             mistakes.addAll(own);
@@ -202,7 +202,7 @@ public final class RegistryLoader {
         Optional<Path> real = realPath(file);
         if (real.isEmpty()) {
             watched.add(file);
-            mistakes.add(pattern, "'" + file + "' is a link to nothing, expected a file");
+            mistakes.add(pattern, "'" + file + "' is a broken symbolic link, expected a file");
         } else if (!real.get().startsWith(realPath(base).orElse(base))) {
             watched.add(file);
             mistakes.add(pattern, "'" + file + "' leads out of the configuration directory, expected a file inside it");

@@ -97,7 +97,7 @@ final class ConfigurationEvents {
 
     private Optional<Event> rolledBack(PinnedRegistry pinned, String from) {
         LastGood to = pinned.lastGood();
-        String text = "rolled back to " + to + "; a change of services.yaml ends it";
+        String text = "rolled back to " + to + "; the next change to services.yaml ends the rollback";
         boolean known = rollback.equals(text);
         rollback = text;
         return known

@@ -55,7 +55,7 @@ public record NodeListGuard(KnownNodes known, Registry before, Registry after) {
             return Optional.empty();
         }
         if (now.address().isEmpty()) {
-            return Optional.of("it takes the address " + had.get() + " from " + was.name());
+            return Optional.of("it removes the address " + had.get() + " from " + was.name());
         }
         return now.address()
                 .filter(address -> HostName.isAddress(address) && !known.isAt(was.name(), address))

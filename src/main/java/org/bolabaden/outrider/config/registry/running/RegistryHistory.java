@@ -172,7 +172,7 @@ public final class RegistryHistory {
             new PinFile(target.number(), overrides).write(pinFile());
         } catch (IOException refused) {
             throw new RollbackException(pinFile() + ": cannot be written: " + reason(refused)
-                    + "; run this as the sidecar's user, and see that the disk has room");
+                    + "; run this as the sidecar's user, and check that the disk has free space");
         }
         return generation(target, true, true);
     }

@@ -42,14 +42,15 @@ public record RegistryLimits(RegistryRights rights) {
             String places = rights.places();
             return Optional.of(
                     places.isEmpty()
-                            ? "services.yaml may read no files on this node, expected none, or its directory as read_files_in"
+                            ? "services.yaml may read no files on this node, expected none, or its directory listed"
+                                    + " in read_files_in"
                                     + ALLOW
                             : "services.yaml may not read this file on this node, expected one in " + places
-                                    + ", or its directory as read_files_in" + ALLOW);
+                                    + ", or its directory listed in read_files_in" + ALLOW);
         }
         return rights.readFilesIn().isPresent() && hasForeignLink(file)
                 ? Optional.of(
-                        "there is a link in its path that neither root nor the owner of the directory has made, expected"
+                        "there is a link in its path that belongs to neither root nor the directory's owner, expected"
                                 + " the file itself")
                 : PlainFile.fault(file);
     }

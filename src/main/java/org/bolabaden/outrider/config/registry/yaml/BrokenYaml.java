@@ -60,7 +60,7 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
     private Optional<String> copied() {
         if (WINDOWS_IN_QUOTES.matcher(line()).find()) {
             return Optional.of(
-                    "this is a path of Windows: write the one on this machine, with /, as in /etc/outrider/file");
+                    "this is a Windows path: write the path on this machine, with /, as in /etc/outrider/file");
         }
         if (line().startsWith("```")) {
             return Optional.of("this line is the code fence of a chat or a README, expected the file without it");
@@ -70,7 +70,7 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
         for (int at = 0; at < lines.size(); at++) {
             if (UNSEEN_SPACE.matcher(withoutComment(lines.get(at))).find()) {
                 return Optional.of("line " + (at + 1)
-                        + " has a no-break space, as copying from a web page leaves it: type the space anew");
+                        + " has a no-break space, probably copied from a web page: retype the space");
             }
         }
         return Optional.empty();
@@ -101,13 +101,13 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
                 .filter(word -> word.start() <= column - 1 && column - 1 <= word.end())
                 .findFirst()
                 .map(word -> "what begins with " + word.group().charAt(0)
-                        + " has a meaning of its own in YAML, expected quotes round it");
+                        + " has a special meaning in YAML, expected quotes around it");
     }
 
     private Optional<String> escape() {
         return when(
                 problem.contains("escape"),
-                "a \\ in double quotes begins an escape, expected single quotes round the text");
+                "a \\ in double quotes begins an escape, expected single quotes around the text");
     }
 
     private Optional<String> variable() {

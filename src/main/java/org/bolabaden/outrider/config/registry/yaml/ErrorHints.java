@@ -24,14 +24,14 @@ public final class ErrorHints {
     /** Returns a hint that can apply to any kind of value. */
     static String any(String text) {
         if (TYPOGRAPHIC.matcher(text).find()) {
-            return "it has typographic quotes, as word processors set them: write \" or '";
+            return "it has typographic quotes, probably from a word processor: write \" or '";
         }
         String copied = copied(text);
         if (!copied.isEmpty()) {
             return copied;
         }
         if (WILDCARD.matcher(text).matches()) {
-            return "patterns are for the hosts of a service: write one name here";
+            return "wildcards are allowed only in a service's hosts: write one name here";
         }
         return COMMENT.matcher(text).matches() ? "a comment begins with a space and #" : "";
     }
@@ -50,7 +50,7 @@ public final class ErrorHints {
     /** Returns a hint for text that was copied from a web page with a no-break space. */
     static String copied(String text) {
         return UNSEEN_SPACE.matcher(text).find()
-                ? "it has a no-break space, as copying from a web page leaves it: type the space anew"
+                ? "it has a no-break space, probably copied from a web page: retype the space"
                 : "";
     }
 
@@ -87,7 +87,7 @@ public final class ErrorHints {
             return "~ is not expanded: write the absolute path";
         }
         return isOfWindows(text)
-                ? "this is a path of Windows: write the one on this machine, with /, as in /etc/outrider/file"
+                ? "this is a Windows path: write the path on this machine, with /, as in /etc/outrider/file"
                 : any(text);
     }
 

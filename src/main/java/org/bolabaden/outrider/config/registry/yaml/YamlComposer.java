@@ -187,7 +187,7 @@ public final class YamlComposer<V> {
             throw refused(alias, "the aliases stand for more than " + MAX_ALIASED_MIB + " MiB of text, expected less");
         }
         return anchored.value()
-                .orElseThrow(() -> refused(anchored.begin(), "refers to itself, expected a value that ends"));
+                .orElseThrow(() -> refused(anchored.begin(), "refers to itself, expected no circular reference"));
     }
 
     private V written(NodeEvent event) {

@@ -54,7 +54,7 @@ class NodeListEditsTest {
                 "3 | 3 | (?s)  node3.* | '' | it lacks this node, node3",
                 "3 | 1 | 0.2} | 0.22} | it gives node2 the address 10.8.0.22, but that node has 10.8.0.2 and not this one",
                 "3 | 1 | 0.1} | 0.11} | it gives node1 the address 10.8.0.11, but that node has 10.8.0.1 and not this one",
-                "3 | 1 | address: 10.8.0.2 | '' | it takes the address 10.8.0.2 from node2"
+                "3 | 1 | address: 10.8.0.2 | '' | it removes the address 10.8.0.2 from node2"
             })
     void anAccidentIsHeldAndReachesNoOtherNode(int nodes, int on, String pattern, String replacement, String why)
             throws Exception {
@@ -224,7 +224,7 @@ class NodeListEditsTest {
         save(2, fleet.whole + SHOP);
 
         assertThat(fleet.node(2).held())
-                .contains("the fleet has had these files before, and they lack the service wiki.example.org");
+                .contains("these files match an earlier version, and they lack the service wiki.example.org");
         assertThat(fleet.nodes).allMatch(node -> node.inForce().services().size() == 3);
     }
 

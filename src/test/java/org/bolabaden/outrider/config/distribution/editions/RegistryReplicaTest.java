@@ -124,7 +124,7 @@ class RegistryReplicaTest {
     void anEditionWritesNoFileWithAnotherKindOfName(String name) throws IOException {
         assertRefused(
                 offered("include: ['" + name + "']\n", name, "http: {}\n"),
-                "is no name for a file that the nodes share");
+                "is not a valid name for a shared file");
     }
 
     @Test

@@ -114,7 +114,8 @@ class IncludeTest {
 
         assertThat(files.lint())
                 .containsExactly("services.yaml:2:11: include[0]: '"
-                        + directory.resolve("gone.yaml").getFileName() + "' is a link to nothing, expected a file");
+                        + directory.resolve("gone.yaml").getFileName() + "' is a broken symbolic link,"
+                        + " expected a file");
     }
 
     @Test
@@ -146,7 +147,7 @@ class IncludeTest {
 
         assertThat(files.lint())
                 .containsExactly(
-                        "a.yaml:1:1: 'defaults' is not allowed in an included file, expected it in the first file alone",
+                        "a.yaml:1:1: 'defaults' is not allowed in an included file, expected it only in the main file",
                         "b.yaml:1:1: the file is empty, expected a mapping");
     }
 

@@ -385,7 +385,7 @@ class RegistryLoadTest {
                         .with("a.yaml", "allow_shrink: true")
                         .lint())
                 .containsExactly("a.yaml:1:1: 'allow_shrink' is not allowed in an included file,"
-                        + " expected it in the first file alone");
+                        + " expected it only in the main file");
     }
 
     @Test

@@ -19,7 +19,7 @@ class SiteMistakesTest {
             http: {'*.a.org': {B}, b: {aliases: ['*.a.org'], B}}                    | expected it once
             http: {a.org: {B}, b.org: {redirects: {a.org: 'https://b.org'}, B}}     | expected it once
             http: {a.org: {paths: [api], B}}                                        | expected a path such as /api
-            http: {a.org: {paths: [/api/*], B}}                                     | takes all below it too
+            http: {a.org: {paths: [/api/*], B}}                                     | which is a prefix
             http: {a.org: {paths: [/a/../b], B}}                                    | is not a request path
             http: {a.org: {strip_path: true, B}}                                    | there is no path to strip
             http: {a.org: {allow: [], B}}                                           | at least one address

@@ -43,8 +43,8 @@ class RegistryRollbackTest {
         assertThat(fixture.event("registry_rolled_back").from()).contains(before);
         assertThat(fixture.event("registry_rolled_back").to()).contains(target.version());
         assertThat(stage.error())
-                .contains("rolled back to " + target.version() + " of 2026-01-31T12:01:00Z; a change of services.yaml"
-                        + " ends it");
+                .contains("rolled back to " + target.version() + " of 2026-01-31T12:01:00Z; the next change to"
+                        + " services.yaml ends the rollback");
         assertThat(stage.running().at()).isEqualTo(target.since());
     }
 

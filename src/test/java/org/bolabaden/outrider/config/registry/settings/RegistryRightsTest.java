@@ -93,7 +93,7 @@ class RegistryRightsTest {
         assertThat(check("{read_files_in: secrets}", "{type: redis, password_file: hunter2}"))
                 .singleElement()
                 .asString()
-                .contains("expected one in secrets, or its directory as read_files_in under registry_may")
+                .contains("expected one in secrets, or its directory listed in read_files_in under registry_may")
                 .doesNotContain("hunter2");
     }
 

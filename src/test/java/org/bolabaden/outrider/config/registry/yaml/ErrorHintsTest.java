@@ -131,8 +131,8 @@ class ErrorHintsTest {
                 "backends:~  - host:node1~    port: 80|line 5 has no space after 'host:', expected one",
                 "backends:~  - host: node1~    port:80|line 6 has no space after 'port:', expected one",
                 "balance:random~backends: [node1:80]|line 4 has no space after 'balance:', expected one",
-                "backends: [node1:80]~aliases: [*.example.org]|begins with * has a meaning of its own",
-                "check: {path: @health}~backends: [node1:80]|begins with @ has a meaning of its own",
+                "backends: [node1:80]~aliases: [*.example.org]|begins with * has a special meaning",
+                "check: {path: @health}~backends: [node1:80]|begins with @ has a special meaning",
                 "check: {path: \"/a\\.b\"}~backends: [node1:80]|expected single quotes",
                 "backends:~  - host: node1~   port: 80|the line is indented differently from the rest of its block",
                 "check: {path: \"/a}~backends: [node1:80]|in quotes that begins in line 4 has no quote at its end",
@@ -155,7 +155,7 @@ class ErrorHintsTest {
     void aPatternWhereOneHostIsMeantIsToldToBeOneName() {
         assertThat(mistake("    backends: [node1:80]", "    check: {host: '*.example.org'}"))
                 .startsWith("services.yaml:5:")
-                .endsWith("patterns are for the hosts of a service: write one name here");
+                .endsWith("wildcards are allowed only in a service's hosts: write one name here");
     }
 
     @Test
@@ -219,7 +219,7 @@ class ErrorHintsTest {
                         .with("watcher.yaml", "state_dir: \"C:\\state\"")
                         .lint())
                 .hasSize(2)
-                .allSatisfy(line -> assertThat(line).contains("a path of Windows"));
+                .allSatisfy(line -> assertThat(line).contains("a Windows path"));
     }
 
     @Test
@@ -231,8 +231,8 @@ class ErrorHintsTest {
     @ParameterizedTest
     @CsvSource({
         "~/state,~ is not expanded",
-        "C:\\outrider\\state,a path of Windows",
-        "state\\outrider,a path of Windows"
+        "C:\\outrider\\state,a Windows path",
+        "state\\outrider,a Windows path"
     })
     void aPathFromAnotherPlaceIsAnsweredWithTheRemedy(String path, String remedy) {
         assertThat(new ConfigurationFiles(directory)

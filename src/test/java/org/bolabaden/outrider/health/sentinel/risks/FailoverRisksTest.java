@@ -396,7 +396,7 @@ class FailoverRisksTest {
 
     @Test
     void aReplicaWithAnotherPasswordIsNamed() {
-        stops(redis(3), "authentication failed (WRONGPASS): see that the password file has its password");
+        stops(redis(3), "authentication failed (WRONGPASS): check that the password file has the right password");
 
         assertOneRisk("10.8.0.3:6380 has a different password");
     }

@@ -44,10 +44,10 @@ public final class AccessAdvice {
                 && settings.registryMay().isEmpty()) {
             advice.warn(
                     "registry_may",
-                    "is not set, so that every user who may change services.yaml where it comes from (distribution.yaml, method: "
+                    "is not set, so every user who can change services.yaml at its source (distribution.yaml, method: "
                             + distribution.method().key()
                             + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
-                            + " or what services.yaml needs");
+                            + " or only the permissions that services.yaml needs");
         }
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
@@ -72,7 +72,7 @@ public final class AccessAdvice {
         } else if (isReachedByOthers()) {
             warn(
                     "api.token_file",
-                    "is not set, so that every user of this machine may drain and reload at " + api.listen()
+                    "is not set, so every user of this machine may drain and reload at " + api.listen()
                             + "; expected a file with a token");
         }
     }
@@ -94,7 +94,7 @@ public final class AccessAdvice {
         } else if (!alone && isReachedByOthers()) {
             warn(
                     "peers.token_file",
-                    "is not set, so that any program that answers at another node's address can drain backends here"
+                    "is not set, so any program that answers at another node's address can drain backends here"
                             + (settings.discovery().isPresent()
                                     ? ". With discovery it can also claim host names and get their clients, or have routes refused"
                                     : "")
@@ -108,7 +108,7 @@ public final class AccessAdvice {
                         .anyMatch(template -> template.kind().equals("builtin:haproxy-http"))) {
             warn(
                     "haproxy.trusted_proxies",
-                    "is not set, so that any client can give applications a false address in X-Forwarded-For or X-Real-Ip,"
+                    "is not set, so any client can give applications a false address in X-Forwarded-For or X-Real-Ip,"
                             + " and bypass their IP allowlists; expected the addresses of the proxies in front of HAProxy, or []");
         }
     }
@@ -152,7 +152,8 @@ public final class AccessAdvice {
                 .readFilesIn()
                 .orElse(List.of())
                 .forEach(place ->
-                        look.at("registry_may.read_files_in", place, "have services.yaml read other files, by links"));
+                        look.at("registry_may.read_files_in", place, "make services.yaml read other files through"
+                                + " symbolic links"));
         look.at("state_dir", settings.stateDir(), "change what is served after a restart");
         return advice.lines;
     }

@@ -18,18 +18,20 @@ final class CertificateAdvice {
                 && !PeerList.of(settings, registry).isEmpty()) {
             say.accept(
                     "peers.token_file",
-                    "is not set, so that no certificate is shared with the other nodes; expected the same long token on all nodes");
+                    "is not set, so no certificate is shared with the other nodes; expected the same long token on"
+                            + " all nodes");
         }
         boolean haproxy = CertificatePaths.haproxyDirectory(settings).isPresent();
         if (!haproxy && CertificatePaths.traefikFile(settings).isEmpty()) {
             say.accept(
                     "certificates",
-                    "go to no proxy on this node; expected builtin:traefik-http or builtin:haproxy-http among the templates");
+                    "are not used by any proxy on this node; expected builtin:traefik-http or builtin:haproxy-http"
+                            + " among the templates");
         }
         if (haproxy && settings.haproxy().socket().isEmpty()) {
             say.accept(
                     "haproxy.socket",
-                    "is not set, so that HAProxy needs a reload for each renewed certificate; expected its runtime socket");
+                    "is not set, so HAProxy needs a reload for each renewed certificate; expected its runtime socket");
         }
     }
 }

@@ -71,7 +71,7 @@ public final class ConfigurationWarnings {
         if (anyPrimary && settings.haproxy().masterSocket().isEmpty()) {
             advice.warn(
                     "haproxy.master_socket",
-                    "is not set, so that sessions to an earlier primary cannot be cut in the old workers that a reload of"
+                    "is not set, so sessions to an earlier primary cannot be cut in the old workers that a reload of"
                             + " HAProxy leaves behind; expected the socket of haproxy -W -S");
         }
         return List.copyOf(advice.lines);
@@ -139,7 +139,7 @@ public final class ConfigurationWarnings {
                     warn("dns.ttl", "is below Cloudflare's minimum outside Enterprise plans; expected 1m or more");
                 }
                 if ("http".equals(cloudflare.api().getScheme())) {
-                    warn("dns.api_url", "is not https, so that the token goes in the clear; expected https://");
+                    warn("dns.api_url", "is not https, so the token is sent unencrypted; expected https://");
                 }
                 if (node.value().length() > CLOUDFLARE_LONGEST_NODE) {
                     warn(
@@ -150,7 +150,7 @@ public final class ConfigurationWarnings {
             }
             case DnsSettings.Rfc2136 server -> {
                 if (server.keyFile().isEmpty()) {
-                    warn("dns.key_file", "is not set, so that updates are not signed; expected the zone's TSIG key");
+                    warn("dns.key_file", "is not set, so updates are not signed; expected the zone's TSIG key");
                 }
             }
         }
@@ -161,13 +161,13 @@ public final class ConfigurationWarnings {
         if (nodes > 2 && withdrawal.deadPeersAfter().isEmpty()) {
             warn(
                     "dns.withdraw_dead_peers",
-                    "is not set, so that clients are still sent to a dead node; expected"
+                    "is not set, so clients are still sent to a dead node; expected"
                             + " 'withdraw_dead_peers: {after: 1m}' below 'dns:' in watcher.yaml");
         }
         if (nodes > 1 && withdrawal.edge().isEmpty()) {
             warn(
                     "dns.withdraw_on.unhealthy_edge",
-                    "is not set, so that clients are still sent to this node while its proxy is dead; expected"
+                    "is not set, so clients are still sent to this node while its proxy is dead; expected"
                             + " 'withdraw_on: {unhealthy_edge: {after: 30s}}' below 'dns:' in watcher.yaml");
         }
     }
@@ -188,7 +188,7 @@ public final class ConfigurationWarnings {
                 .forEach(backend -> warn(
                         path + ".backends",
                         backend.id().endpoint()
-                                + " has weight 0, so that no client is served while it is the primary"));
+                                + " has weight 0, so no client is served while it is the primary"));
     }
 
     private void checkSentinelCount(String path, int sentinels) {

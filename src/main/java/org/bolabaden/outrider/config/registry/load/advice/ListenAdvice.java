@@ -32,8 +32,8 @@ public final class ListenAdvice {
             return Optional.empty();
         }
         Endpoint asked = new Endpoint(address, PeerList.PORT);
-        return Optional.of("api.listen: is " + listen + ", but the other nodes ask this one at " + asked
-                + ", so they learn nothing of its " + (settings.discovery().isPresent() ? "containers and " : "")
+        return Optional.of("api.listen: is " + listen + ", but the other nodes connect to this node at " + asked
+                + ", so they cannot see its " + (settings.discovery().isPresent() ? "containers and " : "")
                 + "drains; expected api: {listen: \""
                 + (self.address().isPresent() ? asked : "ADDRESS:" + PeerList.PORT)
                 + "\"} with this node's private address");

@@ -17,9 +17,9 @@ public final class PortConflictWarning {
                 .findFirst()
                 .map(
                         backend -> service.section() == Section.TCP
-                                ? "port " + service.port().orElseThrow() + " is left to the local server "
+                                ? "port " + service.port().orElseThrow() + " is used by the local server "
                                         + backend.endpoint()
-                                        + ", so this node has no failover: its clients reach that server or nothing"
+                                        + ", so this node has no failover: its clients can reach only that server"
                                         + (service.primary().isPresent() ? ", even while it is not the primary" : "")
                                         + "; for failover, give the server or the service another port, or set haproxy.tcp_bind"
                                         + " in watcher.yaml to another address"

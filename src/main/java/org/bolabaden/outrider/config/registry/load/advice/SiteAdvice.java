@@ -45,7 +45,8 @@ final class SiteAdvice {
             if (!service.wire().verified()) {
                 of.accept(
                         ".tls.verify",
-                        "is false, so that any machine between the nodes can intercept the traffic; expected tls.ca with the backend's certificate, unless the network is private");
+                        "is false, so any machine between the nodes can intercept the traffic; expected tls.ca with"
+                                + " the backend's certificate, unless the network is private");
             }
             if (service.hosts().isEmpty() && byName.contains(service.port().orElse(0))) {
                 of.accept(
@@ -84,13 +85,14 @@ final class SiteAdvice {
         if (service.wire().proxyProtocol() != 0) {
             say.accept(
                     ".send_proxy",
-                    "Traefik speaks no PROXY protocol to http backends, so that they refuse it; expected builtin:haproxy-http, or backends that read X-Forwarded-For");
+                    "Traefik cannot send the PROXY protocol to http backends, so they refuse its requests; expected"
+                            + " builtin:haproxy-http, or backends that read X-Forwarded-For");
         }
         if (traefik.httpsEntryPoint().isEmpty()
                 && entrance.options().or(entrance::resolver).isPresent()) {
             say.accept(
                     ".https",
-                    "does not hold" + (entrance.options().isPresent() ? ", so that no client is served" : "")
+                    "does not hold" + (entrance.options().isPresent() ? ", so no client is served" : "")
                             + "; expected traefik.https_entrypoint in watcher.yaml");
         }
     }

@@ -31,7 +31,7 @@ public final class CheckSchema {
     static final Key<Duration> TIMEOUT = Key.optional(
             "timeout",
             TIMEOUT_FORM,
-            "The time for the whole check, looking up the name included. Default: health_checks.timeout.");
+            "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
             "address", LimitedSchema.host(Scalars.HOST), "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
@@ -53,7 +53,8 @@ public final class CheckSchema {
     private static final Key<List<RawCheck>> ALL = Key.optional(
             "all",
             PARTS,
-            "Up to 16 checks that must all pass. Each has this check's keys, except interval, and its own on top.");
+            "Up to 16 checks that must all pass. Each inherits this check's keys, except interval, and can"
+                    + " override them.");
     private static final Key<List<RawCheck>> ANY =
             Key.optional("any", PARTS, "Like all, but only one of the checks has to pass.");
 

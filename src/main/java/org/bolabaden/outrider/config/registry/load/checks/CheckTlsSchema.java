@@ -17,7 +17,7 @@ public final class CheckTlsSchema {
     private static final Key<Path> CA =
             FilePaths.limited("ca", "PEM file with the CAs to trust. Default: as for the traffic.");
     private static final Key<String> SERVER_NAME = Key.optional(
-            "server_name", Scalars.HOST, "The name to ask for and to verify. Default: as for the traffic.");
+            "server_name", Scalars.HOST, "The server name to send (SNI) and verify. Default: as for the traffic.");
     private static final Key<Path> CERTIFICATE =
             FilePaths.limited("certificate", "PEM file with the client certificate and its chain.");
     private static final Key<Path> KEY = FilePaths.limited(
@@ -31,7 +31,8 @@ public final class CheckTlsSchema {
     public static final Schema<CheckTls> FORM = new EitherSchema<>(
             Scalars.truth("a switch for TLS").map(wanted -> wanted ? CheckTls.ON : CheckTls.OFF), IN_FULL);
     static final Key<CheckTls> TLS =
-            Key.optional("tls", FORM, "Use TLS, and how. Default: http as the traffic does, tcp and redis without.");
+            Key.optional("tls", FORM, "Enables or configures TLS. Default: same as the traffic for http checks, off"
+                    + " for tcp and redis.");
 
     private CheckTlsSchema() {}
 

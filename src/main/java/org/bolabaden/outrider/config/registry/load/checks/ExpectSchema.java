@@ -27,14 +27,14 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml;
 final class ExpectSchema {
     /** What an error message says is expected of a key whose text stands for bytes. */
     static final String BYTES =
-            "a text of 1 to " + EscapedBytes.MAX + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for what is not text";
+            "a text of 1 to " + EscapedBytes.MAX + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for special bytes";
 
     private static final StatusSchema CODES = new StatusSchema();
     private static final Key<StatusRanges> STATUS = Key.optional(
             "status",
             CODES,
             StatusRanges.DEFAULT,
-            "The status codes that pass. Default for a check with nothing but times: 200-499.");
+            "The status codes that pass. Default for a check that sets only timings: 200-499.");
     private static final Key<String> BODY = Key.optional(
             "body",
             Scalars.text("an expected body", "text of 1 to 1024 characters", 1024),

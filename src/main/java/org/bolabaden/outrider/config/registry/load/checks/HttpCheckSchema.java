@@ -39,7 +39,7 @@ final class HttpCheckSchema implements CheckKind {
     private static final Key<HttpVersion> VERSION = Key.optional(
                     "http_version",
                     Scalars.word("a version of HTTP", List.of(HttpVersion.values()), HttpVersion::word),
-                    "The version of HTTP. 2 without TLS is spoken at once, without an upgrade.")
+                    "The HTTP version. Without TLS, 2 means h2c with prior knowledge.")
             .byDefault(HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_1.word());
 
     @Override

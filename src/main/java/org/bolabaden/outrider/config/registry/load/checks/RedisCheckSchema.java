@@ -20,9 +20,9 @@ public final class RedisCheckSchema implements CheckKind {
     private static final Key<Check.Redis.Role> ROLE = Key.optional(
             "role",
             Scalars.word("a role", List.of(Check.Redis.Role.PRIMARY, Check.Redis.Role.REPLICA), Check.Redis.Role::word),
-            "What the Redis must be. A replica's link to its primary must be up. Default: either.");
+            "The required Redis role. A replica's link to its primary must be up. Default: either.");
     private static final Key<Duration> MAX_LAG =
-            Key.optional("max_lag", LAG, "How long a replica may have heard nothing from its primary.");
+            Key.optional("max_lag", LAG, "The maximum time since a replica last heard from its primary.");
     private static final Key<String> USER = Key.optional("user", USER_NAME, "The ACL user. Default: the default user.");
     private static final Key<Path> PASSWORD_FILE = FilePaths.limited(
             "password_file",

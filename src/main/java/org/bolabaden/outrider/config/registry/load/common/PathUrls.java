@@ -14,7 +14,7 @@ public final class PathUrls {
     public static ScalarSchema<URI> of(String noun) {
         return ScalarSchema.text(
                 "a URL of " + noun,
-                "http:// or https:// with a host and perhaps a port and a path, without user and fragment",
+                "http:// or https:// with a host and optionally a port and a path, without user and fragment",
                 text -> parse(text).filter(url -> "http".equals(url.getScheme()) || "https".equals(url.getScheme())),
                 schema -> schema.put("pattern", "^https?://[^/?#@\\s]+([/?][^#\\s]*)?$")
                         .put("maxLength", LONGEST));

@@ -103,7 +103,7 @@ public final class BackendSchema {
     static ScalarSchema<URI> urlOf(String noun) {
         return ScalarSchema.text(
                 "a URL of " + noun,
-                "http:// or https:// with a host and perhaps a port, without user, path, query or fragment",
+                "http:// or https:// with a host and optionally a port, without user, path, query or fragment",
                 BackendSchema::url,
                 schema -> schema.put(
                         "pattern",

@@ -36,7 +36,7 @@ public final class DiscoverySchema {
                     "unix:///run/docker.sock, or such a path",
                     DiscoverySchema::socket,
                     schema -> schema.put("pattern", "^(unix://)?/.+$")),
-            "Docker's socket, for containers with labels of Outrider's own. Default: Docker is not asked.");
+            "Docker's socket, for reading containers' Outrider labels. Default: Docker is not queried.");
 
     private static final Key<Endpoint> HOP_BIND = Key.optional(
             "hop_bind",
@@ -60,11 +60,11 @@ public final class DiscoverySchema {
             new ListSchema<>(
                     Scalars.matching(
                             "a pattern of host names",
-                            "a host name, perhaps with *, and with ! before it for names that are each node's own",
+                            "a host name, optionally with *, or with a leading ! to keep it local to each node",
                             "!?[A-Za-z0-9*_.-]{1,253}"),
                     0,
                     "a list such as [\"*.example.org\", \"!dozzle.example.org\"]"),
-            "Which host names of containers' labels all nodes serve; those with `!` stay each node's own. Default:"
+            "The host names from container labels that all nodes serve; a leading `!` keeps a name local. Default:"
                     + " all.");
 
     private static final Key<List<String>> HARMLESS = Key.optional(
@@ -73,8 +73,8 @@ public final class DiscoverySchema {
                     Scalars.matching("a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
                     0,
                     "a list such as [bans@file]"),
-            "Middlewares that let in the same clients whatever address they see. Routes with them"
-                    + " are shared on the hop by headers too. A name without @ stands for every provider's.");
+            "Middlewares that do not filter by client address. Their routes are shared even if nodes forward that"
+                    + " address only in headers. A name without @ matches any provider.");
 
     /** What services.yaml says under {@code discovery:}. */
     record Written(List<String> names, List<String> harmless) {

@@ -53,7 +53,7 @@ final class MaintenanceSchema {
             "at",
             Scalars.matching("a time of day", "hours and minutes such as 03:00", "([01][0-9]|2[0-3]):[0-5][0-9]")
                     .map(LocalTime::parse),
-            "When a repeated window begins, on the clocks of its time zone.");
+            "When a repeated window begins, in its time zone.");
     private static final Key<Duration> FOR =
             Key.optional("for", Scalars.duration("1m", "7d"), "How long a repeated window lasts.");
     private static final Key<ZoneId> TIMEZONE = Key.optional(
@@ -68,7 +68,7 @@ final class MaintenanceSchema {
     private static final Key<Mode> MODE = Key.optional(
                     "mode",
                     Scalars.word("a mode", Mode.class),
-                    "Mute warnings; or drain: also no new sessions, while another backend can serve.")
+                    "mute suppresses warnings. drain also stops new sessions, if another backend can serve.")
             .byDefault(Mode.MUTE, Mode.MUTE.key());
     private static final Key<String> REASON = Key.optional(
             "reason",
@@ -85,7 +85,7 @@ final class MaintenanceSchema {
     static final Key<List<MaintenanceWindow>> KEY = Key.optional(
             "maintenance",
             new ListSchema<>(WINDOW, 0, "a list of windows such as [{days: [sun], at: \"03:00\", for: 1h}]"),
-            "Times when trouble is expected: events are muted.");
+            "Maintenance windows, during which events are muted.");
 
     private MaintenanceSchema() {}
 

@@ -37,7 +37,8 @@ final class PrimarySchema {
     static final Key<Duration> MAX_LAG = Key.optional(
             "max_lag",
             RedisCheckSchema.LAG,
-            "How long a replica may have heard nothing from its primary. Default: no limit while its link is up. Less than 10 s needs a shorter repl-ping-replica-period.");
+            "The maximum time since a replica last heard from its primary. Default: no limit while its link is up."
+                    + " Less than 10 s needs a shorter repl-ping-replica-period.");
     static final Key<Values> READ_POOL = Key.optional(
             "read_pool",
             MappingSchema.of("a mapping with port", List.of(PORT, MAX_LAG), fields -> fields),

@@ -49,9 +49,9 @@ public final class RegistrySchema {
     private static final Schema<RawCheck> OF_SECTION = MappingSchema.of(
             "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(RawCheck.NOTHING));
     private static final Key<RawCheck> OF_HTTP =
-            Key.optional("http", OF_SECTION, "What http services inherit. Goes before the general defaults.");
+            Key.optional("http", OF_SECTION, "What http services inherit. Overrides the general defaults.");
     private static final Key<RawCheck> OF_TCP =
-            Key.optional("tcp", OF_SECTION, "What tcp services inherit. Goes before the general defaults.");
+            Key.optional("tcp", OF_SECTION, "What tcp services inherit. Overrides the general defaults.");
     static final Key<Values> DEFAULTS = Key.optional(
             "defaults",
             MappingSchema.of("a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
@@ -61,7 +61,7 @@ public final class RegistrySchema {
             false,
             "Accept that more than half of the services or backends are gone. Without it such a change needs confirmation.");
     static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
-            "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services that containers' labels bring.");
+            "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services discovered from container labels.");
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
             "http",
             new TableSchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
@@ -91,11 +91,11 @@ public final class RegistrySchema {
                     "udp",
                     NO_UDP,
                     "defaults",
-                    "is not allowed in an included file, expected it in the first file alone",
+                    "is not allowed in an included file, expected it only in the main file",
                     "discovery",
-                    "is not allowed in an included file, expected it in the first file alone",
+                    "is not allowed in an included file, expected it only in the main file",
                     "allow_shrink",
-                    "is not allowed in an included file, expected it in the first file alone"));
+                    "is not allowed in an included file, expected it only in the main file"));
 
     // The suffix that makes a read pool's name from the name of its service.
     private static final String ENDING = "-ro";

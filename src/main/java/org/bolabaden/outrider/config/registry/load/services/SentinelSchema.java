@@ -31,7 +31,7 @@ final class SentinelSchema {
             "master",
             Scalars.matching(
                     "the name of a Sentinel master", "letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,128}"),
-            "What the sentinels call the primary.");
+            "The master name in the Sentinels' configuration.");
     private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
@@ -57,14 +57,15 @@ final class SentinelSchema {
             "sentinel-password-file",
             "File with the password for the sentinels in its first line. Default: password-file.");
     private static final Key<CheckTls> TLS = Key.optional(
-                    "tls", CheckTlsSchema.FORM, "Use TLS to Redis, and how. Certificates are always verified.")
+                    "tls", CheckTlsSchema.FORM, "Enables or configures TLS to Redis. Certificates are always"
+                            + " verified.")
             .byDefault(CheckTls.OFF, BooleanNode.FALSE);
     private static final Key<CheckTls> SENTINEL_TLS =
             Key.optional("sentinel-tls", CheckTlsSchema.FORM, "The same for the sentinels. Default: as tls.");
     private static final Key<Duration> ISOLATION = Key.optional(
             "isolation",
             Scalars.duration("1s", "1d"),
-            "Take the primary out when no majority of the sentinels has answered for so long. Default: never. See"
+            "Take the primary out when no majority of the sentinels has answered for this long. Default: never. See"
                     + " docs/reference/services.md#redis first.");
 
     static final MappingSchema<Values> FORM = MappingSchema.checked(

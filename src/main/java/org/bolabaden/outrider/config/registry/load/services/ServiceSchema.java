@@ -72,7 +72,9 @@ final class ServiceSchema {
                     ServiceSchema::cache,
                     schema -> schema.put(
                             "pattern", "^((static|all) *, *)?([0-9]{1,9}(ms|s|m|h|d))+( *, *(static|all))?$")),
-            "What HAProxy, CDNs and browsers may cache, and for how long: \"static, 10m\" (images, styles, scripts, fonts) or \"all, 10m\" (on HAProxy all that the answer does not forbid, on Traefik as static).");
+            "What HAProxy, CDNs and browsers may cache, and for how long: \"static, 10m\" (images, styles, scripts,"
+                    + " fonts) or \"all, 10m\" (HAProxy: every response that allows caching; Traefik: same as"
+                    + " static).");
     static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",
             new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
@@ -85,7 +87,8 @@ final class ServiceSchema {
     static final Key<Boolean> STANDBYS = Key.optional(
             "standbys",
             IGNORE.form(),
-            "The check chooses by role, so a backend that answers it with no is a [standby](services.md#standbys). Default: as the check suggests.");
+            "The check tests for a role, so a backend that reports another role is a"
+                    + " [standby](services.md#standbys). Default: inferred from the check.");
 
     static final Key<List<Located<ServiceName>>> DEPENDS_ON = Key.optional(
             "depends_on",

@@ -45,20 +45,22 @@ public final class SiteSchema {
             new ListSchema<>(HOST.located(), 1, "a list of at least one host name");
 
     static final Key<List<Located<String>>> HOSTS = Key.optional(
-            "hosts", SOME_HOSTS, "The host names that the service takes. Default: the service's own name.");
+            "hosts", SOME_HOSTS, "The host names that the service matches. Default: the service's own name.");
     static final Key<List<Located<String>>> SNI = Key.optional(
-            "sni", SOME_HOSTS, "The server names of TLS that this service takes, if several services share its port.");
+            "sni", SOME_HOSTS, "The TLS server names (SNI) that this service matches, if several services share"
+                    + " its port.");
     static final Key<List<String>> PATHS = Key.optional(
             "paths",
             new ListSchema<>(
                     Scalars.matching(
                                     "a request path",
-                                    "a path such as /api, which takes all below it too, or /api$, which does not, of letters, digits and . _ ~ @ : = + -",
+                                    "a path such as /api, which is a prefix, or /api$, which is exact, made of"
+                                            + " letters, digits and . _ ~ @ : = + -",
                                     "(?!.*/\\.+[$])" + PATH + "[$]?")
                             .map(path -> path.replaceFirst("/([$]?)$", "$1")),
                     1,
                     "a list of at least one path, such as [/api]"),
-            "The paths that the service takes, each with all paths below it. A path that ends with $ is taken alone. Default: all.");
+            "The path prefixes that the service matches. A path that ends with $ must match exactly. Default: all.");
     private static final Key<Boolean> STRIP_PATH =
             Scalars.flag("strip_path", false, "Remove the matched path, so that the backend gets /api/x as /x.");
 
@@ -139,14 +141,15 @@ public final class SiteSchema {
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
             LimitedSchema.file(FilePaths.PLAIN_FORM),
-            "PEM file with a certificate and its key. With it, HAProxy ends TLS for this service.");
+            "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
 
     private static final Key<Boolean> PUBLIC = Scalars.flag(
             "public",
             false,
-            "Every node accepts the port at all its addresses, whatever haproxy.tcp_bind says. A read pool stays private.");
+            "Every node binds the port on all its addresses, regardless of haproxy.tcp_bind. A read pool stays"
+                    + " private.");
 
     public static final List<Key<?>> OF_HTTP = List.of(
             HOSTS,
@@ -233,7 +236,8 @@ public final class SiteSchema {
                 .allMatch(page -> String.valueOf(page.getFileName()).matches(ERROR_PAGE))) {
             refuse.accept(
                     ERROR_PAGES,
-                    "a file is not named by an error that HAProxy answers with, expected names such as 503.html, or 503.http for one with headers");
+                    "a file is not named after one of HAProxy's error status codes, expected names such as"
+                            + " 503.html, or 503.http for one with headers");
         }
         if (site.sticky()
                 && service.backends().stream().anyMatch(backend -> backend.url().isPresent())) {

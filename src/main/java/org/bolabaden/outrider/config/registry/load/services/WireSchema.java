@@ -50,8 +50,9 @@ final class WireSchema {
     private static final Key<Path> CA = Key.optional(
             "ca", LimitedSchema.file(FilePaths.PLAIN_FORM), "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME =
-            Key.optional("server_name", Scalars.HOST, "The name to ask for and to verify, instead of the URL's host.");
-    private static final Key<Boolean> VERIFY = Scalars.flag("verify", true, "With false any certificate will do.");
+            Key.optional("server_name", Scalars.HOST, "The server name to send (SNI) and verify, instead of the"
+                    + " URL's host.");
+    private static final Key<Boolean> VERIFY = Scalars.flag("verify", true, "If false, any certificate is accepted.");
     static final Key<Values> TLS = Key.optional(
             "tls",
             MappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {

@@ -34,7 +34,7 @@ final class ApiSchema {
     private static final Key<Path> READ_TOKEN_FILE = FilePaths.key(
             "read_token_file",
             "File with the token for reading the page, API and metrics. A browser asks for it as the password."
-                    + " Default: reading is free.");
+                    + " Default: reading needs no token.");
     private static final Key<Endpoint> AGENT_CHECK = Key.optional(
             "agent_check",
             Scalars.ENDPOINT,
@@ -42,7 +42,8 @@ final class ApiSchema {
     private static final Key<List<String>> HOSTS = Key.optional(
             "hosts",
             new ListSchema<>(Scalars.HOST, 0, "a list of host names"),
-            "More names by which the interface may be called. Addresses, nodes and names without a dot always may.");
+            "Additional names allowed in the Host header. IP addresses, node names and names without a dot are"
+                    + " always allowed.");
     private static final Key<CommandSocket> SOCKET = Key.optional(
             "socket",
             socket().then((socket, where) -> Optional.of(

@@ -72,7 +72,7 @@ public final class DistributionSchema {
             if (method != Method.GIT) {
                 OF_GIT.forEach(key -> fields.error(
                         key,
-                        "is read with method: git alone; with " + method.key()
+                        "applies only to method: git; with " + method.key()
                                 + (method == Method.PEERS ? " the other nodes bring" : " something else writes")
                                 + " services.yaml, expected only 'method'"));
                 return Optional.of(new DistributionSettings(method, Optional.empty()));

@@ -34,9 +34,9 @@ final class DnsAddressSchema {
     private static final Key<String> INTERFACE = Key.optional(
             "interface",
             Scalars.matching("the name of an interface", "1 to 15 characters such as eth0", "[A-Za-z0-9._@-]{1,15}"),
-            "The network interface that has it.");
+            "The network interface to read the address from.");
     private static final Key<Boolean> PRIVATE =
-            Scalars.flag("private", false, "Take a private address of the interface too.");
+            Scalars.flag("private", false, "Also accept a private address from the interface.");
     private static final Key<List<URI>> ECHO = Key.optional(
             "echo",
             new ListSchema<>(PathUrls.of("an echo service"), 1, "a list of URLs"),

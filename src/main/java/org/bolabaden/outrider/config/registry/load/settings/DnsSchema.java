@@ -53,7 +53,7 @@ final class DnsSchema {
                             .located(),
                     1,
                     "a list of names"),
-            "The names that lead to this node.");
+            "The DNS names that point to this node.");
     private static final Key<String> ZONE = Key.optional(
             "zone",
             Scalars.matching("the name of a zone", "a name such as example.org", LABELS)
@@ -63,7 +63,7 @@ final class DnsSchema {
             "types",
             new ListSchema<>(
                     Scalars.word("a type", List.of(RecordType.values()), RecordType::name), 1, "a list of types"),
-            "The records to keep: A, AAAA. Default: as the addresses that you write down, else A.");
+            "The records to keep: A, AAAA. Default: the types of the static addresses, else A.");
     private static final Key<Duration> TTL = Key.optional(
             "ttl",
             Scalars.duration("30s", "1d").onlyIf(ttl -> ttl.toMillisPart() == 0),
@@ -96,7 +96,7 @@ final class DnsSchema {
                     schema -> schema.put("pattern", "^[0-9]{3}(-[0-9]{3})?(,[0-9]{3}(-[0-9]{3})?)*$")),
             "The status codes that are good, in quotes. Default: any answer.");
     private static final Key<Duration> AFTER = Key.optional(
-            "after", Scalars.duration("1s", "1h"), Duration.ofSeconds(30), "How long there must be no good answer.");
+            "after", Scalars.duration("1s", "1h"), Duration.ofSeconds(30), "How long the proxy must be unhealthy.");
     private static final Key<EdgeCheck> EDGE = Key.optional(
             "unhealthy_edge",
             MappingSchema.checked(
@@ -232,7 +232,8 @@ final class DnsSchema {
 
     private static DnsSettings.Provider cloudflare(Fields fields) {
         if (fields.value(PROXIED) && fields.has(TTL)) {
-            fields.error("'ttl' is of no use beside 'proxied: true': Cloudflare has its own; expected one of them");
+            fields.error("'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; expected one"
+                    + " of them");
         }
         return new Cloudflare(
                 fields.value(API_URL),

@@ -14,7 +14,7 @@ final class EventsSchema {
 
     private static final Key<Path> FILE = FilePaths.key("file", "The file. Its directory must exist.");
     private static final Key<Long> MAX_SIZE = Key.optional(
-                    "max_size", Scalars.size("100kB", "100GB"), "The size at which the next file is begun.")
+                    "max_size", Scalars.size("100kB", "100GB"), "The size at which the file is rotated.")
             .byDefault(Events.DEFAULT.maxSize(), "10MB");
     private static final Key<Integer> KEEP = Key.optional(
             "keep",

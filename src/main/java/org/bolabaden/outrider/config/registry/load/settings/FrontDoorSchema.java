@@ -15,12 +15,14 @@ final class FrontDoorSchema {
     private static final Key<Boolean> CERTIFICATES = Key.optional(
                     "certificates",
                     Scalars.onOrOff(true, false),
-                    "Judge the certificates as a browser does. Switch it off where a CDN or a tunnel hides them from clients.")
+                    "Validate certificates as a browser does. Switch it off where a CDN or a tunnel hides them from"
+                            + " clients.")
             .byDefault(true, "on");
     private static final Key<Boolean> DNS = Key.optional(
                     "dns",
                     Scalars.onOrOff(true, false),
-                    "Look each new name up, on a node with `certificates:`. Switch it off if the node's resolver lacks names that clients find.")
+                    "Check that each new host name resolves, on a node with `certificates:`. Switch it off if some"
+                            + " names resolve only for clients.")
             .byDefault(true, "on");
     private static final Key<Path> CA_FILE = FilePaths.key(
             "ca_file", "PEM file with CAs that clients trust besides the system's and `discovery.ca_file`.");

@@ -69,7 +69,7 @@ public final class HaproxySchema {
     private static final Key<Path> PROGRAM = Key.optional(
             "program",
             FilePaths.PLAIN_FORM,
-            "The HAProxy that checks files. Default: on the PATH, or /usr/sbin/haproxy.");
+            "The haproxy executable that validates configuration files. Default: on the PATH, or /usr/sbin/haproxy.");
     private static final Key<String> LOG = Key.optional(
             "log",
             Scalars.matching(
@@ -81,7 +81,8 @@ public final class HaproxySchema {
     private static final Key<Path> CONFIG = Key.optional(
             "config",
             FilePaths.PLAIN_FORM,
-            "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers and to make its checks if HAProxy"
+            "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers and to copy its health"
+                    + " checks if HAProxy"
                     + " runs in another container.");
 
     private static final Key<List<String>> TRUSTED_PROXIES = Key.optional(

@@ -31,7 +31,7 @@ final class HealthChecksSchema {
             "timeout",
             CheckSchema.TIMEOUT_FORM,
             STANDARD.schedule().timeout(),
-            "The time for the whole check, looking up the name included.");
+            "The timeout for the whole check, including the DNS lookup.");
     private static final Key<Integer> FAILURES = Key.optional(
             "consecutive_failures",
             Scalars.wholeNumber("a number of checks", 1, 100),
@@ -46,7 +46,7 @@ final class HealthChecksSchema {
             "fast_interval",
             CheckSchema.INTERVAL_FORM,
             STANDARD.fastInterval(),
-            "The interval while a backend may be about to go out or come back.");
+            "The interval while a backend is in transition between up and down, like HAProxy's fastinter.");
     private static final Key<Double> JITTER = Key.optional(
                     "jitter",
                     new ScalarSchema<>(

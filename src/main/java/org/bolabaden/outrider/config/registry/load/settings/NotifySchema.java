@@ -72,7 +72,7 @@ final class NotifySchema {
                     "a list of events' names"),
             "Report these events only. The end of a problem is always reported. Default: all.");
     private static final Key<List<ServiceName>> SERVICES = Key.optional(
-            "services", SERVICE_NAMES, "Report these services only. Default: all, and what concerns none.");
+            "services", SERVICE_NAMES, "Report these services only. Default: all, plus events without a service.");
     private static final Key<Duration> ALERT_AFTER = Key.optional(
             "alert_after",
             Scalars.duration("0s", "1h"),
@@ -81,17 +81,18 @@ final class NotifySchema {
             "group_for",
             Scalars.duration("0s", "1h"),
             Pace.DEFAULT.groupFor(),
-            "How long a message waits for more to go with it.");
+            "How long to wait to group alerts into one message.");
     private static final Key<Duration> REPEAT_AFTER = Key.optional(
             "repeat_after",
             Scalars.orOff(Scalars.duration("1m", "30d"), Duration.ZERO),
             Pace.DEFAULT.repeatAfter(),
-            "How often to repeat what is still bad, or off.");
+            "How often to repeat unresolved alerts, or off.");
     private static final Key<Integer> MOST_PER_HOUR = Key.optional(
             "most_per_hour",
             Scalars.wholeNumber("a number of messages", 1, 1_000),
             Pace.DEFAULT.mostPerHour(),
-            "The most messages in an hour. More are put together into one. A site or node that is down never waits.");
+            "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
+                    + " that is down are exempt.");
 
     private static final MappingSchema<Located<Receiver>> RECEIVER = MappingSchema.checked(
                     "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",

@@ -59,16 +59,16 @@ public final class PeerStoreSchema {
     private static final Key<Path> PASSWORD =
             FilePaths.key("password_file", "File with the password in its first line.");
     private static final Key<Path> CA =
-            FilePaths.key("ca_file", "PEM file with the CAs to trust. With it a Redis is spoken to over TLS.");
+            FilePaths.key("ca_file", "PEM file with the CAs to trust. Setting it enables TLS to Redis.");
     private static final Key<Path> CERTIFICATE = FilePaths.key("certificate", "PEM file with the client certificate.");
     private static final Key<Path> KEY =
             FilePaths.key("key", "PEM file with its private key. Default: the certificate's file.");
     private static final Key<Boolean> TLS =
-            Scalars.flag("tls", false, "Speak TLS also without ca_file or certificate.");
+            Scalars.flag("tls", false, "Use TLS even without ca_file or certificate.");
     private static final Key<String> REDIS_PREFIX = Key.optional(
-            "prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "What the names of all keys and of the channel begin with.");
+            "prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "The prefix of all keys and of the channel.");
     private static final Key<String> ETCD_PREFIX =
-            Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "What the names of all keys begin with.");
+            Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "The prefix of all keys.");
 
     static final Key<PeerStore.Redis> REDIS = Key.optional(
             "redis",

@@ -51,7 +51,8 @@ final class PeersSchema {
             "observers",
             Scalars.wholeNumber("a number of nodes", 1, 100),
             Peers.DEFAULT.observers(),
-            "With redis or etcd: how many nodes check each backend at its interval. The others do so seldom.");
+            "With redis or etcd: how many nodes check each backend at its interval. The other nodes check it"
+                    + " less often.");
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval",
             Scalars.duration("500ms", "1m"),
@@ -59,7 +60,8 @@ final class PeersSchema {
             "How often each node asks the others. A drain reaches them within this time.");
     private static final Key<Path> TOKEN = FilePaths.key(
             "token_file",
-            "File with a token that is the same on all nodes. Without it, every client that reaches the port is believed.");
+            "File with a token that is the same on all nodes. Without it, every client that reaches the port is"
+                    + " trusted.");
     private static final Key<Path> CA = FilePaths.key(
             "ca_file", "PEM file with the CAs to trust for nodes reached by https. Default: the system's.");
     private static final Key<Path> CERTIFICATE = FilePaths.key(

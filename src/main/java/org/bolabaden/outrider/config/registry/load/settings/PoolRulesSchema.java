@@ -41,7 +41,7 @@ final class PoolRulesSchema {
     private static final Key<Percent> PANIC = Key.optional(
             "panic",
             Scalars.PERCENT,
-            "When a smaller share of a service's backends is up, all of them serve. Default: off.");
+            "If less than this share of a service's backends is up, all backends get traffic. Default: off.");
 
     static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, LOCAL_FIRST, PANIC);
 

@@ -58,14 +58,14 @@ final class TargetSchemas {
                             "1 to 64 letters, digits and hyphens, and none that HTTP itself needs",
                             "[A-Za-z0-9-]{1,64}")
                     .onlyIf(name -> !OURS.contains(name.toLowerCase(Locale.ROOT))),
-            "The header for the token alone. Default: Authorization, with Bearer before it.");
+            "The header that carries the bare token. Default: Authorization, as a bearer token.");
     private static final Key<Path> SIGNATURE_FILE = FilePaths.key(
             "signature_file",
             "File with the key that signs each body, in X-Outrider-Signature: sha256=HEX (HMAC-SHA256).");
     private static final Key<Integer> PRIORITY = Key.optional(
             "priority",
             Scalars.wholeNumber("a priority", 1, 5),
-            "The priority of bad news. Default: 5 for errors, 4 for warnings. Good news have 3.");
+            "The priority of alerts. Default: 5 for errors, 4 for warnings. Recoveries have 3.");
     private static final Key<List<String>> TAGS = Key.optional(
             "tags",
             new ListSchema<>(
@@ -112,7 +112,7 @@ final class TargetSchemas {
     private static final Key<String> ROOM = Key.required(
             "room",
             Scalars.matching("the ID of a room", "one such as \"!abc:example.org\", in quotes", "![!-~]{1,254}"),
-            "Its ID. The user must have joined it.");
+            "The room's ID. The user must have joined it.");
 
     static final Schema<Target> WEBHOOK = MappingSchema.checked(
                     "a mapping with url or url_file",

@@ -31,13 +31,14 @@ final class TraefikSchema {
             "metrics",
             url(
                     "a URL of metrics",
-                    "http:// with a host and perhaps a port and a path, such as http://127.0.0.1:8080/metrics,"
+                    "http:// with a host and optionally a port and a path, such as http://127.0.0.1:8080/metrics,"
                             + " without user, query or fragment"),
             "The URL of Traefik's metrics, read every 2 to 10 s. Default: not read.");
     private static final Key<Boolean> PASSIVE = Scalars.flag(
             "passive_checks",
             false,
-            "Have Traefik skip a local backend that refuses connections before a check has noticed. Needs passiveHealthCheck (Traefik 3.6): others refuse the whole file.");
+            "Have Traefik skip a local backend that refuses connections before a check has noticed. Needs"
+                    + " passiveHealthCheck (Traefik 3.6); versions without it reject the whole file.");
     private static final Key<TraefikVersion> VERSION = Key.optional(
             "version",
             new ScalarSchema<>(
@@ -54,10 +55,10 @@ final class TraefikSchema {
             "api",
             url(
                     "the address of Traefik's API",
-                    "http:// with a host and perhaps a port, such as http://127.0.0.1:8080, without user, query"
+                    "http:// with a host and optionally a port, such as http://127.0.0.1:8080, without user, query"
                             + " or fragment"),
             "The URL of Traefik's API, which shows its release and your other routers, so that their"
-                    + " authentication is not bypassed. Default: where metrics are.");
+                    + " authentication is not bypassed. Default: the address of the metrics URL.");
 
     private static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",

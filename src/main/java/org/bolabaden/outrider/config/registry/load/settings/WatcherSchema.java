@@ -63,13 +63,14 @@ public final class WatcherSchema {
     private static final Key<DiscoverySettings> DISCOVERY = Key.optional(
             "discovery",
             DiscoverySchema.OF_NODE,
-            "Serve on every node what the labels of containers give to the Traefik of one. `{}` is enough.");
+            "Discover routes from containers' Traefik labels, and serve them on every node. `{}` is enough.");
     private static final Key<CertificateSettings> CERTIFICATES = Key.optional(
             "certificates",
             CertificatesSchema.FORM,
-            "Share certificates among the nodes and give them to the proxies. `{}` takes what the other nodes have.");
+            "Share certificates among the nodes and give them to the proxies. `{}` uses the other nodes'"
+                    + " certificates.");
     private static final Key<StatusPageSettings> STATUS_PAGE = Key.optional(
-            "status_page", StatusPageSchema.FORM, "A status page and badges for everybody. Default: none.");
+            "status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
     private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
             "registry_may",
             RegistryRightsSchema.FORM,

@@ -78,7 +78,7 @@ class ConfigurationWarningsTest {
     void aBackendWithoutWeightWouldServeNobodyAsThePrimary() throws ConfigurationException {
         assertThat(advice("primary: role, backends: [{host: n1, port: 1}, {host: n2, port: 1, weight: 0}]"))
                 .containsExactly(
-                        "tcp.redis.backends: n2:1 has weight 0, so that no client is served while it is the primary");
+                        "tcp.redis.backends: n2:1 has weight 0, so no client is served while it is the primary");
     }
 
     @Test

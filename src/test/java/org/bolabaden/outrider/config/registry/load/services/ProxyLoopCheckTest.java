@@ -52,7 +52,7 @@ class ProxyLoopCheckTest {
         assertThat(warnings(files))
                 .singleElement()
                 .asString()
-                .startsWith("tcp.redis-main: port 6379 is left to the local server node1.example.org:6379")
+                .startsWith("tcp.redis-main: port 6379 is used by the local server node1.example.org:6379")
                 .contains("no failover", "another port", "haproxy.tcp_bind");
         assertThat(own(files)).containsExactly("redis-main/node1.example.org:6379");
     }

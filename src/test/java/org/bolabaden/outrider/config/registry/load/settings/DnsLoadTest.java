@@ -126,11 +126,11 @@ class DnsLoadTest {
                                 + " characters");
         assertThat(advice("dns: {provider: cloudflare, names: [a.example.org], address: 203.0.113.5,"
                         + " api_url: \"http://10.8.0.1/\"}"))
-                .containsExactly("dns.api_url: is not https, so that the token goes in the clear; expected https://");
+                .containsExactly("dns.api_url: is not https, so the token is sent unencrypted; expected https://");
         assertThat(advice(
                         "dns: {provider: rfc2136, server: \"127.0.0.1:53\", zone: example.org, names: [a.example.org],"
                                 + " address: 203.0.113.5}"))
                 .containsExactly(
-                        "dns.key_file: is not set, so that updates are not signed; expected the zone's TSIG key");
+                        "dns.key_file: is not set, so updates are not signed; expected the zone's TSIG key");
     }
 }
