@@ -298,8 +298,9 @@ final class RouterPlanner {
         notes.add(new Note(
                 service.name().value(),
                 true,
-                (refused ? "has protected paths, which are refused, at a host that is reserved for " : "is"
-                        + " reserved for ")
+                (refused
+                                ? "has protected paths, which are refused, at a host that is reserved for "
+                                : "is" + " reserved for ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
                         + " so that no client can bypass that router: " + why));
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());

@@ -9,9 +9,8 @@ import picocli.CommandLine.Parameters;
 /** {@code outrider forget NAME} ends the outage of a name whose container has stopped or whose node is dead. */
 @Command(
         name = "forget",
-        description =
-                "Forgets a service whose container or node is gone: its alert is resolved, and another copy may"
-                        + " take over.")
+        description = "Forgets a service whose container or node is gone: its alert is resolved, and another copy may"
+                + " take over.")
 public final class ForgetCommand extends JsonCommand {
 
     @Parameters(paramLabel = "NAME", description = "A service, a host name or a port")

@@ -10,8 +10,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** {@code outrider help node add} prints the same as {@code outrider node add --help}. Picocli's own command goes only one level deep. */
 @Command(name = "help", description = "Explains a command, as in 'outrider help status'.")
 public final class HelpCommand extends BaseCommand {
-    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "The command to explain (default: list all"
-            + " commands)")
+    @Parameters(
+            paramLabel = "COMMAND",
+            arity = "0..*",
+            description = "The command to explain (default: list all" + " commands)")
     private List<String> words = List.of();
 
     @Override

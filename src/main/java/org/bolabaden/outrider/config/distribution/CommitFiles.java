@@ -80,10 +80,10 @@ record CommitFiles(List<Entry> entries) {
             return Optional.of("has a file whose name is not plain text in UTF-8" + REMEDY);
         }
         return switch (entry.mode()) {
-            case "120000" -> Optional.of("has the symbolic link '" + shown(entry) + "', but links are not"
-                    + " supported" + REMEDY);
-            case "160000" -> Optional.of("has the submodule '" + shown(entry) + "', but submodules are not"
-                    + " supported" + REMEDY);
+            case "120000" ->
+                Optional.of("has the symbolic link '" + shown(entry) + "', but links are not" + " supported" + REMEDY);
+            case "160000" ->
+                Optional.of("has the submodule '" + shown(entry) + "', but submodules are not" + " supported" + REMEDY);
             default -> Optional.empty();
         };
     }

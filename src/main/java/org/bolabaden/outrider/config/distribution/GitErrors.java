@@ -35,8 +35,9 @@ final class GitErrors {
             Map.entry(
                     Pattern.compile("[Rr]epository.* not found|does not appear to be a git repository"),
                     "check that 'repo' is correct, and that the token or key has access to it"),
-            Map.entry(Pattern.compile("error: 429"), "the git server rate-limits requests: raise interval in"
-                    + " distribution.yaml"),
+            Map.entry(
+                    Pattern.compile("error: 429"),
+                    "the git server rate-limits requests: raise interval in" + " distribution.yaml"),
             Map.entry(
                     Pattern.compile("certificate"),
                     "renew the server's certificate, or name its CA in the variable GIT_SSL_CAINFO"));

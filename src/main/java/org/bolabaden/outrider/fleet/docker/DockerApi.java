@@ -193,8 +193,8 @@ public record DockerApi(Path socket) {
                 throw new IOException(socket + " returns a list of more than " + MAX + " bytes");
             }
             if (end.hasPassed()) {
-                throw new IOException(socket + " takes longer than " + WHOLE.toSeconds() + " s to list the"
-                        + " containers");
+                throw new IOException(
+                        socket + " takes longer than " + WHOLE.toSeconds() + " s to list the" + " containers");
             }
         }
         return all.toByteArray();

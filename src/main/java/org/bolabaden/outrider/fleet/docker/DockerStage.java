@@ -120,12 +120,10 @@ public final class DockerStage implements Stage {
                 return Duration.ZERO;
             }
             if (++failures == REPORTED_AT) {
-                events.emit(
-                        Event.warn("docker_failed")
-                                .reason(
-                                        gone.getMessage()
-                                                + "; Outrider uses the last known containers; expected"
-                                                + " discovery.docker to be Docker's socket"));
+                events.emit(Event.warn("docker_failed")
+                        .reason(gone.getMessage()
+                                + "; Outrider uses the last known containers; expected"
+                                + " discovery.docker to be Docker's socket"));
             }
             return AFTER_FAULT;
         } finally {

@@ -112,7 +112,8 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
         String why = members.test(gone.node())
                 ? gone.node() + " no longer offers it; before that, " + gone.sentence()
                 : gone.node() + " has left the fleet";
-        return Event.info("route_forgotten").service(gone.service()).reason("the service has not come back, and "
-                + why);
+        return Event.info("route_forgotten")
+                .service(gone.service())
+                .reason("the service has not come back, and " + why);
     }
 }

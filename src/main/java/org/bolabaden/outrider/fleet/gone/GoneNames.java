@@ -140,8 +140,9 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
         }
         if (container.isEmpty()) {
             return "Start its container on " + gone.node() + " again. If it is gone on purpose: " + forget
-                    + (gone.missing().absence().keepsClaim() ? "." : ", or wait until Outrider forgets it after ten"
-                    + " minutes.");
+                    + (gone.missing().absence().keepsClaim()
+                            ? "."
+                            : ", or wait until Outrider forgets it after ten" + " minutes.");
         }
         String next = gone.missing().absence() == AbsenceReason.WITHOUT_ROUTER
                 ? "'docker inspect " + container + "' and Traefik's log"

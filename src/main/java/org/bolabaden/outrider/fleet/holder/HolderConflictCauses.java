@@ -37,7 +37,8 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
             return Optional.of(
                     contenders().anyMatch(other -> holder.is(other) && other.runs())
                             ? twoCopies(
-                                    one, "has the same router rule as " + holder.id() + ", and Traefik may send"
+                                    one,
+                                    "has the same router rule as " + holder.id() + ", and Traefik may send"
                                             + " clients to either")
                             : down(one));
         }

@@ -111,8 +111,9 @@ public record HolderFindings(HolderDecision decision) {
                     .service(name)
                     .change(last.turn().node().value(), inTurn.value())
                     .reason("the copy on " + inTurn
-                            + (inTurn.equals(holder.node()) ? " is the preferred copy, and"
-                            + " is active" : " stands in")));
+                            + (inTurn.equals(holder.node())
+                                    ? " is the preferred copy, and" + " is active"
+                                    : " stands in")));
         }
         return events.build();
     }

@@ -123,8 +123,9 @@ public record Claim(
             return (middleware == RouteGuard.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
-                    + (named.contains(NamedGuard.BYPASSED_BY_PLAIN_HTTP) ? ", but plain HTTP bypasses that"
-                    + " protection" : "");
+                    + (named.contains(NamedGuard.BYPASSED_BY_PLAIN_HTTP)
+                            ? ", but plain HTTP bypasses that" + " protection"
+                            : "");
         }
 
         /** Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares. */

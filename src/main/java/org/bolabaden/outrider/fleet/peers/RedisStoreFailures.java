@@ -9,8 +9,8 @@ import org.bolabaden.outrider.support.redis.RedisRefusedException;
 
 /** Interprets the errors of a Redis that serves as the peers' store. Pure. */
 final class RedisStoreFailures {
-    static final String TLS_REMEDY = "check that Redis is running, and that ca_file, certificate and key in"
-            + " peers.redis are valid";
+    static final String TLS_REMEDY =
+            "check that Redis is running, and that ca_file, certificate and key in" + " peers.redis are valid";
 
     private static final Pattern MOVED = Pattern.compile("MOVED [0-9]+ \\[?([^\\s\\]]*)]?:([0-9]{1,5})");
     private static final Pattern TAGGED = Pattern.compile("[^{]*\\{[^}]+}.*");
@@ -42,8 +42,10 @@ final class RedisStoreFailures {
                     case "READONLY" -> "name the primary in peers.redis";
                     // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
                     // hangs up.
-                    default -> settings.tls() ? TLS_REMEDY : "check that Redis is running, and whether it wants"
-                            + " tls: true";
+                    default ->
+                        settings.tls()
+                                ? TLS_REMEDY
+                                : "check that Redis is running, and whether it wants" + " tls: true";
                 };
         return failure.getMessage() + "; " + remedy;
     }

@@ -123,22 +123,21 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
                         host.isEmpty()
                                 ? SiteProbe.connection(bind.address())
                                 : SiteProbe.request(bind.address(), bind.tls(), host, visited.path())))
-                .orElseGet(
-                        () -> haproxy.binds().isEmpty()
-                                ? ProxyRoute.of(
-                                        VerdictInput.HAPROXY,
-                                        visited.name(),
-                                        host,
-                                        Result.UNVERIFIED,
-                                        "no client request was seen yet, and Outrider does not know where HAProxy listens",
-                                        "Let Outrider read HAProxy's file, and name it in watcher.yaml, as in 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
-                                : ProxyRoute.of(
-                                        VerdictInput.HAPROXY,
-                                        visited.name(),
-                                        host,
-                                        Result.UNVERIFIED,
-                                        "no client request was seen yet, and Outrider finds no port that leads to the backend",
-                                        "The next client request verifies the route. If the backend has no frontend,"
-                                                + " add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
+                .orElseGet(() -> haproxy.binds().isEmpty()
+                        ? ProxyRoute.of(
+                                VerdictInput.HAPROXY,
+                                visited.name(),
+                                host,
+                                Result.UNVERIFIED,
+                                "no client request was seen yet, and Outrider does not know where HAProxy listens",
+                                "Let Outrider read HAProxy's file, and name it in watcher.yaml, as in 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
+                        : ProxyRoute.of(
+                                VerdictInput.HAPROXY,
+                                visited.name(),
+                                host,
+                                Result.UNVERIFIED,
+                                "no client request was seen yet, and Outrider finds no port that leads to the backend",
+                                "The next client request verifies the route. If the backend has no frontend,"
+                                        + " add one with 'default_backend' or 'use_backend' to haproxy.cfg."));
     }
 }

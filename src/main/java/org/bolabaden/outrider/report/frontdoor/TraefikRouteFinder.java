@@ -223,13 +223,12 @@ final class TraefikRouteFinder {
         String name = passed.service().name().value();
         String host = passed.copies().name().host();
         if (passed.isPassedOn()) {
-            return Stream.of(
-                    Optional.ofNullable(passedOn.get(passed.copies().name().toString()))
-                            .map(loaded -> loaded
-                                    ? ProxyRoute.spared(VerdictInput.TRAEFIK, name, host)
-                                    : withoutRouter(
-                                            name, host, "Traefik has no router for " + host + " (TLS passthrough)"))
-                            .orElseGet(() -> ProxyRoute.pending(VerdictInput.TRAEFIK, name, host)));
+            return Stream.of(Optional.ofNullable(
+                            passedOn.get(passed.copies().name().toString()))
+                    .map(loaded -> loaded
+                            ? ProxyRoute.spared(VerdictInput.TRAEFIK, name, host)
+                            : withoutRouter(name, host, "Traefik has no router for " + host + " (TLS passthrough)"))
+                    .orElseGet(() -> ProxyRoute.pending(VerdictInput.TRAEFIK, name, host)));
         }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());

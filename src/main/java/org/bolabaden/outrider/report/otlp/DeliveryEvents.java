@@ -28,12 +28,10 @@ final class DeliveryEvents {
             if (delivery.isSuccess()) {
                 fault.ends(() -> Event.info("otlp_recovered").reason(signal + " are delivered again"));
             } else {
-                fault.begins(
-                        () -> Event.warn("otlp_failed")
-                                .reason(
-                                        signal + " cannot be delivered: " + why(delivery)
-                                                + "; check otlp.endpoint and headers_file,"
-                                                + " and that the receiver accepts all of otlp.signals"));
+                fault.begins(() -> Event.warn("otlp_failed")
+                        .reason(signal + " cannot be delivered: " + why(delivery)
+                                + "; check otlp.endpoint and headers_file,"
+                                + " and that the receiver accepts all of otlp.signals"));
             }
         });
     }

@@ -67,10 +67,9 @@ public final class SecretWarnings {
     private static List<String> ofLine(Path file, String line, boolean spaceCounts) {
         List<String> doubts = new ArrayList<>();
         if (spaceCounts && !line.equals(line.strip())) {
-            doubts.add(
-                    file
-                            + ": the password begins or ends with a space, which is part of it; remove the space"
-                            + " unless it is intended");
+            doubts.add(file
+                    + ": the password begins or ends with a space, which is part of it; remove the space"
+                    + " unless it is intended");
         }
         if (IN_QUOTES.matcher(line.strip()).matches()) {
             doubts.add(file + ": the secret is in quotes, which are part of it; remove the quotes unless they are"

@@ -51,8 +51,8 @@ public final class PrivateKeys {
         return KINDS.stream()
                 .flatMap(kind -> of(kind, key).stream())
                 .findFirst()
-                .orElseThrow(() -> new UnusablePemException(
-                        "not a private key of a supported type: " + String.join(", ", KINDS)));
+                .orElseThrow(() ->
+                        new UnusablePemException("not a private key of a supported type: " + String.join(", ", KINDS)));
     }
 
     private static Optional<PrivateKey> of(String kind, PKCS8EncodedKeySpec key) {

@@ -103,9 +103,8 @@ class GitEnvironmentTest {
         String said = "Cloning\nfatal: Authentication failed for 'https://me:s3cret@example.org/x.git/'\n";
 
         assertThat(GitErrors.line("git fetch", new Result.Ended(128, said)))
-                .isEqualTo(
-                        "git fetch: fatal: Authentication failed for 'https://example.org/x.git/'; check that"
-                                + " token_file holds a token that can read the repository");
+                .isEqualTo("git fetch: fatal: Authentication failed for 'https://example.org/x.git/'; check that"
+                        + " token_file holds a token that can read the repository");
     }
 
     @Test

@@ -46,8 +46,7 @@ record ProviderCredentials(String token, Optional<String> zone) {
                     + settings.secrets() + ", or dns.token_file");
         }
         if (!PLAIN_TOKEN.matcher(token.get().text()).matches()) {
-            throw new IOException(
-                    token.get().place() + ": the API token has invalid characters, expected one word");
+            throw new IOException(token.get().place() + ": the API token has invalid characters, expected one word");
         }
         SecretsInUse.ALL.add(token.get().text());
         return new ProviderCredentials(token.get().text(), zone.map(Value::text));

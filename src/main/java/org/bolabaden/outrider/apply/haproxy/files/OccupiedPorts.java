@@ -116,13 +116,11 @@ final class OccupiedPorts {
                 .forEach(service -> ports.put(service.name(), service.port()));
         ports.forEach((service, port) -> {
             if (!heldPorts.containsKey(service)) {
-                events.emit(
-                        Event.warn("port_not_bound")
-                                .service(service)
-                                .reason(
-                                        why(port)
-                                                + "; stop that program and run 'outrider render --force', or give"
-                                                + " the service another port; the other services are served"));
+                events.emit(Event.warn("port_not_bound")
+                        .service(service)
+                        .reason(why(port)
+                                + "; stop that program and run 'outrider render --force', or give"
+                                + " the service another port; the other services are served"));
             }
         });
         heldPorts = ports;

@@ -134,8 +134,8 @@ final class ReloadVerifier {
 
     private static OptionalLong find(MasterProcesses before, MasterProcesses now) throws ReloadFailedException {
         if (now.failed() > before.failed()) {
-            throw new ReloadFailedException("HAProxy refused the file and keeps its previous configuration; its log"
-                    + " says why");
+            throw new ReloadFailedException(
+                    "HAProxy refused the file and keeps its previous configuration; its log" + " says why");
         }
         return now.workers().stream()
                 .mapToLong(Long::longValue)

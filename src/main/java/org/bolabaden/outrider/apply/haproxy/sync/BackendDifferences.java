@@ -148,8 +148,8 @@ public final class BackendDifferences {
         String wanted = service.balance().key();
         return when(
                 service.namesBalance() && !wanted.equals(row.algorithm()),
-                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy uses the algorithm "
-                        + row.algorithm() + ".",
+                () -> "services.yaml has 'balance: " + wanted + "', but HAProxy uses the algorithm " + row.algorithm()
+                        + ".",
                 "Write 'balance " + wanted + "' into that backend, or remove 'balance' from services.yaml.");
     }
 

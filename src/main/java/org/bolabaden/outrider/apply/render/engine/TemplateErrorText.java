@@ -50,8 +50,8 @@ record TemplateErrorText(TemplateFiles files, MissingNames misses, ProgramOutput
 
     private String describe(Throwable cause) {
         return switch (cause) {
-            case OutOfMemoryError full -> "rendering needs more memory than there is; look for a runaway loop"
-                    + " or string";
+            case OutOfMemoryError full ->
+                "rendering needs more memory than there is; look for a runaway loop" + " or string";
             case StackOverflowError deep -> "its expressions or sections are nested too deep";
             case io.quarkus.qute.TemplateException mistake
             when mistake.getCodeName().equals(Optional.of("EVALUATOR_PROPERTY_NOT_FOUND")) ->

@@ -68,10 +68,9 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
 
     private Optional<String> placeFault(String name, Set<Path> own) throws IOException {
         if (!isPlain(name)) {
-            return Optional.of(
-                    "is not a valid name for a shared file, expected a .yaml, .yml or .json file that is not"
-                            + " hidden and is"
-                            + " called neither watcher.yaml nor distribution.yaml");
+            return Optional.of("is not a valid name for a shared file, expected a .yaml, .yml or .json file that is not"
+                    + " hidden and is"
+                    + " called neither watcher.yaml nor distribution.yaml");
         }
         Path file = base().resolve(name);
         if (!own.contains(file) && (Files.exists(file, LinkOption.NOFOLLOW_LINKS) || isBesideOutput(file))) {

@@ -66,9 +66,8 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
                 .flatMap(name -> Optional.ofNullable(config.tlsOptions().get(name))
                         .map(LocalOnlyRules::fault)
                         .orElseGet(() -> router.hasOwnTlsOptions()
-                                ? Optional.of(
-                                        "are not defined in Traefik's dynamic directory, so they may ask for a"
-                                                + " client certificate")
+                                ? Optional.of("are not defined in Traefik's dynamic directory, so they may ask for a"
+                                        + " client certificate")
                                 : Optional.empty())
                         .map(why -> "its TLS options " + name + " " + why));
     }

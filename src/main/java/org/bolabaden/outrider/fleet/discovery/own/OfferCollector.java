@@ -169,9 +169,8 @@ final class OfferCollector {
 
     private static Optional<String> ofRule(Router router, ClaimedHost host) {
         if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
-            return Optional.of(
-                    "other nodes cannot use its rule, expected printable ASCII and regular expressions that"
-                            + " Traefik knows");
+            return Optional.of("other nodes cannot use its rule, expected printable ASCII and regular expressions that"
+                    + " Traefik knows");
         }
         return Optional.empty();
     }

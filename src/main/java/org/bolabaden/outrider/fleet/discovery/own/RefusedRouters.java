@@ -221,8 +221,7 @@ public record RefusedRouters(
                 .limit(MAX_NAMED)
                 .toList();
         if (unused.size() == 1) {
-            return "No router uses the service " + unused.getFirst() + ". "
-                    + set(router, "service", unused.getFirst());
+            return "No router uses the service " + unused.getFirst() + ". " + set(router, "service", unused.getFirst());
         }
         return "Define the service " + withoutProvider(missing) + ", or correct its name in " + place(router, "service")
                 + (unused.isEmpty() ? "." : ". No router uses " + String.join(", ", unused) + ".");

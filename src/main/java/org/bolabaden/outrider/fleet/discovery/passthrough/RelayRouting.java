@@ -35,8 +35,7 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortP
         return choice.own()
                 .flatMap(
                         claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
-                                ? Optional.of(
-                                        "Traefik routes an mTLS host straight to this node's copy")
+                                ? Optional.of("Traefik routes an mTLS host straight to this node's copy")
                                 : choice.local()
                                         .usingClientAddress(claim.name())
                                         .map(
@@ -86,9 +85,8 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortP
             return Optional.empty();
         }
         if (links().findAny().isEmpty()) {
-            return Optional.of(
-                    "the connections do not go through this node's HAProxy, which needs builtin:haproxy-tcp,"
-                            + " haproxy.socket and a Traefik in the host's network");
+            return Optional.of("the connections do not go through this node's HAProxy, which needs builtin:haproxy-tcp,"
+                    + " haproxy.socket and a Traefik in the host's network");
         }
         return whyDirect(choice)
                 .or(() -> ownPort(choice)

@@ -119,13 +119,11 @@ record RouteVariants(
     /** Why neither hop may be used for that owner, with the remedy. */
     private Optional<String> barred(NodeName node) {
         return unknown(node)
-                .or(
-                        () -> hops.detour(node)
-                                .filter(shared.apart()::containsKey)
-                                .map(
-                                        via -> "there is no direct link to " + node + ", and " + via
-                                                + " (the relay node) has another application under this name;"
-                                                + " remove that application, or fix the link"));
+                .or(() -> hops.detour(node)
+                        .filter(shared.apart()::containsKey)
+                        .map(via -> "there is no direct link to " + node + ", and " + via
+                                + " (the relay node) has another application under this name;"
+                                + " remove that application, or fix the link"));
     }
 
     /** Returns the parts of the node's offer that this release does not know, with the remedy. */

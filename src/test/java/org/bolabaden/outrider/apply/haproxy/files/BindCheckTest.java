@@ -36,7 +36,7 @@ class BindCheckTest {
             assertThat(check().problems(List.of(candidates.builtin("a.cfg", text))))
                     .containsExactly(directory.resolve("a.cfg") + ": bind 127.0.0.1:" + held.getLocalPort()
                             + ": the port is in use by another program; stop that program, or give another port"
-                                + " or address to"
+                            + " or address to"
                             + " bind");
 
             candidates.onDisk("a.cfg", text);

@@ -123,8 +123,7 @@ class RegistryReplicaTest {
             })
     void anEditionWritesNoFileWithAnotherKindOfName(String name) throws IOException {
         assertRefused(
-                offered("include: ['" + name + "']\n", name, "http: {}\n"),
-                "is not a valid name for a shared file");
+                offered("include: ['" + name + "']\n", name, "http: {}\n"), "is not a valid name for a shared file");
     }
 
     @Test

@@ -229,11 +229,7 @@ class ErrorHintsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "~/state,~ is not expanded",
-        "C:\\outrider\\state,a Windows path",
-        "state\\outrider,a Windows path"
-    })
+    @CsvSource({"~/state,~ is not expanded", "C:\\outrider\\state,a Windows path", "state\\outrider,a Windows path"})
     void aPathFromAnotherPlaceIsAnsweredWithTheRemedy(String path, String remedy) {
         assertThat(new ConfigurationFiles(directory)
                         .with("services.yaml", "version: 1")

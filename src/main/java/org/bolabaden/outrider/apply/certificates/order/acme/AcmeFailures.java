@@ -97,8 +97,8 @@ public final class AcmeFailures {
     private static String remedy(String type) {
         return switch (type) {
             case "rateLimited" -> "the fleet waits as long as the CA asks";
-            case "connection" -> "open port 80 on every node that the name resolves to, and take dead nodes"
-                    + " out of DNS";
+            case "connection" ->
+                "open port 80 on every node that the name resolves to, and take dead nodes" + " out of DNS";
             case "dns" -> "check the name in public DNS";
             case "unauthorized", "incorrectResponse" ->
                 "check that public DNS resolves the name only to this fleet's nodes";

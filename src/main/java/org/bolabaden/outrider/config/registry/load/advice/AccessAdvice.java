@@ -151,9 +151,10 @@ public final class AccessAdvice {
         settings.rights()
                 .readFilesIn()
                 .orElse(List.of())
-                .forEach(place ->
-                        look.at("registry_may.read_files_in", place, "make services.yaml read other files through"
-                                + " symbolic links"));
+                .forEach(place -> look.at(
+                        "registry_may.read_files_in",
+                        place,
+                        "make services.yaml read other files through" + " symbolic links"));
         look.at("state_dir", settings.stateDir(), "change what is served after a restart");
         return advice.lines;
     }

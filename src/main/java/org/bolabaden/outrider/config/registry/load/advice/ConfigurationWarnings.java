@@ -187,8 +187,7 @@ public final class ConfigurationWarnings {
                 .filter(backend -> backend.weight().value() == 0)
                 .forEach(backend -> warn(
                         path + ".backends",
-                        backend.id().endpoint()
-                                + " has weight 0, so no client is served while it is the primary"));
+                        backend.id().endpoint() + " has weight 0, so no client is served while it is the primary"));
     }
 
     private void checkSentinelCount(String path, int sentinels) {

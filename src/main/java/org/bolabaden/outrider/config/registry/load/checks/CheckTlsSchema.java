@@ -30,9 +30,10 @@ public final class CheckTlsSchema {
 
     public static final Schema<CheckTls> FORM = new EitherSchema<>(
             Scalars.truth("a switch for TLS").map(wanted -> wanted ? CheckTls.ON : CheckTls.OFF), IN_FULL);
-    static final Key<CheckTls> TLS =
-            Key.optional("tls", FORM, "Enables or configures TLS. Default: same as the traffic for http checks, off"
-                    + " for tcp and redis.");
+    static final Key<CheckTls> TLS = Key.optional(
+            "tls",
+            FORM,
+            "Enables or configures TLS. Default: same as the traffic for http checks, off" + " for tcp and redis.");
 
     private CheckTlsSchema() {}
 

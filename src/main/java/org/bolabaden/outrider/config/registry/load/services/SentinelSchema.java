@@ -57,8 +57,9 @@ final class SentinelSchema {
             "sentinel-password-file",
             "File with the password for the sentinels in its first line. Default: password-file.");
     private static final Key<CheckTls> TLS = Key.optional(
-                    "tls", CheckTlsSchema.FORM, "Enables or configures TLS to Redis. Certificates are always"
-                            + " verified.")
+                    "tls",
+                    CheckTlsSchema.FORM,
+                    "Enables or configures TLS to Redis. Certificates are always" + " verified.")
             .byDefault(CheckTls.OFF, BooleanNode.FALSE);
     private static final Key<CheckTls> SENTINEL_TLS =
             Key.optional("sentinel-tls", CheckTlsSchema.FORM, "The same for the sentinels. Default: as tls.");

@@ -47,8 +47,9 @@ public final class SiteSchema {
     static final Key<List<Located<String>>> HOSTS = Key.optional(
             "hosts", SOME_HOSTS, "The host names that the service matches. Default: the service's own name.");
     static final Key<List<Located<String>>> SNI = Key.optional(
-            "sni", SOME_HOSTS, "The TLS server names (SNI) that this service matches, if several services share"
-                    + " its port.");
+            "sni",
+            SOME_HOSTS,
+            "The TLS server names (SNI) that this service matches, if several services share" + " its port.");
     static final Key<List<String>> PATHS = Key.optional(
             "paths",
             new ListSchema<>(

@@ -49,9 +49,8 @@ final class WireSchema {
 
     private static final Key<Path> CA = Key.optional(
             "ca", LimitedSchema.file(FilePaths.PLAIN_FORM), "PEM file with the CAs to trust, instead of the system's.");
-    private static final Key<String> SERVER_NAME =
-            Key.optional("server_name", Scalars.HOST, "The server name to send (SNI) and verify, instead of the"
-                    + " URL's host.");
+    private static final Key<String> SERVER_NAME = Key.optional(
+            "server_name", Scalars.HOST, "The server name to send (SNI) and verify, instead of the" + " URL's host.");
     private static final Key<Boolean> VERIFY = Scalars.flag("verify", true, "If false, any certificate is accepted.");
     static final Key<Values> TLS = Key.optional(
             "tls",

@@ -63,10 +63,9 @@ public final class PeerStoreSchema {
     private static final Key<Path> CERTIFICATE = FilePaths.key("certificate", "PEM file with the client certificate.");
     private static final Key<Path> KEY =
             FilePaths.key("key", "PEM file with its private key. Default: the certificate's file.");
-    private static final Key<Boolean> TLS =
-            Scalars.flag("tls", false, "Use TLS even without ca_file or certificate.");
-    private static final Key<String> REDIS_PREFIX = Key.optional(
-            "prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "The prefix of all keys and of the channel.");
+    private static final Key<Boolean> TLS = Scalars.flag("tls", false, "Use TLS even without ca_file or certificate.");
+    private static final Key<String> REDIS_PREFIX =
+            Key.optional("prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "The prefix of all keys and of the channel.");
     private static final Key<String> ETCD_PREFIX =
             Key.optional("prefix", PREFIX_FORM, ETCD_DEFAULT.prefix(), "The prefix of all keys.");
 

@@ -69,8 +69,8 @@ public final class WatcherSchema {
             CertificatesSchema.FORM,
             "Share certificates among the nodes and give them to the proxies. `{}` uses the other nodes'"
                     + " certificates.");
-    private static final Key<StatusPageSettings> STATUS_PAGE = Key.optional(
-            "status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
+    private static final Key<StatusPageSettings> STATUS_PAGE =
+            Key.optional("status_page", StatusPageSchema.FORM, "A public status page and badges. Default: none.");
     private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
             "registry_may",
             RegistryRightsSchema.FORM,

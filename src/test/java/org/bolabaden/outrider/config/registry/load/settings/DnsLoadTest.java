@@ -130,7 +130,6 @@ class DnsLoadTest {
         assertThat(advice(
                         "dns: {provider: rfc2136, server: \"127.0.0.1:53\", zone: example.org, names: [a.example.org],"
                                 + " address: 203.0.113.5}"))
-                .containsExactly(
-                        "dns.key_file: is not set, so updates are not signed; expected the zone's TSIG key");
+                .containsExactly("dns.key_file: is not set, so updates are not signed; expected the zone's TSIG key");
     }
 }
