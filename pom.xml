@@ -268,7 +268,7 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- For what the native executable alone does: NativeSystemCalls, ExecutablePages, YoungHeap. -->
+      <!-- For what the native executable alone does: NativeSystemCalls, MappedPageReleaser, YoungGenerationSizer. -->
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>
@@ -697,7 +697,7 @@
         <quarkus.native.monitoring>none</quarkus.native.monitoring>
         <!-- -Os: it makes the executable smaller, and a check still costs less than one of HAProxy's. The default policy of the
              collector makes every few collections a full one while the heap grows; this one gives those no more time than the
-             young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungHeap's.
+             young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungGenerationSizer's.
              The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
              there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time.
              The old generation is compacted in place, since a copy would double the memory of a large registry. -->

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider;
 
 import io.quarkus.runtime.annotations.QuarkusMain;
-import org.bolabaden.outrider.cli.Arguments;
+import org.bolabaden.outrider.cli.ArgumentEncodingFix;
 import org.bolabaden.outrider.cli.CommandLineInterface;
 import org.bolabaden.outrider.config.registry.MachineName;
 import org.bolabaden.outrider.support.names.JdkNameCache;
@@ -16,6 +16,6 @@ public final class Main {
     public static void main(String... args) {
         JdkNameCache.switchOff(MachineName.read().value());
         PemFiles.skipKeyDerivation();
-        System.exit(CommandLineInterface.execute(Arguments.asTyped(args)));
+        System.exit(CommandLineInterface.execute(ArgumentEncodingFix.asTyped(args)));
     }
 }

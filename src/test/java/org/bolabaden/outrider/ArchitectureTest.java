@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
-import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.plan.PlanInput;
 import org.bolabaden.outrider.plan.Planner;
@@ -57,7 +57,7 @@ class ArchitectureTest {
             List.of("support", "config", "health", "plan", "fleet", "apply", "report", "sidecar", "cli");
 
     private static final Pattern WRITING = anyOf(
-            ROOT + "support.files.(AtomicFile|DraftDirectory|DurableDirectory)",
+            ROOT + "support.files.(AtomicFile|StagingDirectory|DurableDirectory)",
             "java.nio.file.Files.(write|delete|move|copy|create|set|newOutput|newBufferedWriter|newByteChannel)",
             "java.nio.channels.FileChannel.open",
             "java.io.(File[.](create|delete|mkdir|rename|set)|FileOutputStream|FileWriter|RandomAccessFile|PrintWriter)");
@@ -169,7 +169,8 @@ class ArchitectureTest {
 
     @Test
     void theDecisionsReachNoFileSocketClockOrThread() {
-        JavaMethod routing = CLASSES.get(FleetRouting.class).getMethod("decide", FleetFacts.class, RoutingMemory.class);
+        JavaMethod routing =
+                CLASSES.get(FleetRouting.class).getMethod("decide", FleetFacts.class, RoutingCarryOver.class);
         JavaMethod plan = CLASSES.get(Planner.class).getMethod("plan", long.class, PlanInput.class);
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();

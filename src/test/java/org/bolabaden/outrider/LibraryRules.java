@@ -106,10 +106,11 @@ abstract class LibraryRules {
     void theAppliersGetPlansOnlyByTheirSubscriptions() {
         assertThat(subscribersOf("plans"))
                 .containsExactly(
-                        "sidecar.FilesSubscriber", "sidecar.HaproxySubscriber", "sidecar.ProxyFilesSubscriber");
+                        "sidecar.RenderPlanSubscriber", "sidecar.HaproxySubscriber", "sidecar.ProxyFilesSubscriber");
         assertThat(callersOf(ROOT + "apply.haproxy.sync.RuntimeApplier", "submit"))
                 .containsExactly("sidecar.HaproxySubscriber");
-        assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit")).containsExactly("sidecar.FilesSubscriber");
+        assertThat(callersOf(ROOT + "apply.render.OutputStage", "submit"))
+                .containsExactly("sidecar.RenderPlanSubscriber");
         assertThat(callersOf(ROOT + "apply.proxyfiles.ProxyFiles", "follow"))
                 .containsExactly("sidecar.ProxyFilesSubscriber");
     }

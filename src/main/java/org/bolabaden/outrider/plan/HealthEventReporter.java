@@ -31,7 +31,7 @@ public final class HealthEventReporter implements Stage {
     private final InstantSource clock;
     private final HealthEvents healthEvents = new HealthEvents();
     private final WeightEvents weightEvents = new WeightEvents();
-    private DeferredEvents deferred = DeferredEvents.NONE;
+    private MutedDownEvents deferred = MutedDownEvents.NONE;
     private Registry configured = Registry.EMPTY;
 
     public HealthEventReporter(
@@ -83,7 +83,7 @@ public final class HealthEventReporter implements Stage {
      * @return when to look again; empty if only after a change
      */
     public synchronized Optional<Instant> settle(Instant now) {
-        DeferredEvents.Settled settled =
+        MutedDownEvents.Settled settled =
                 deferred.settle(registry.get(), id -> is(id, BackendVerdict.Status.DOWN), silences(now), now);
         deferred = settled.left();
         settled.due()
@@ -121,7 +121,7 @@ public final class HealthEventReporter implements Stage {
     }
 
     /** Reports the weights that have changed, once the plan is in force. Any thread may call it. */
-    public void weighed(Plan plan, Supplier<Proxies> proxies) {
+    public void weighed(Plan plan, Supplier<EffectiveBackends> proxies) {
         synchronized (weightEvents) {
             weightEvents.after(plan, proxies, clock.instant()).forEach(events::emit);
         }

@@ -25,7 +25,7 @@ public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
         Forwarding forwarding,
-        FleetPart fleet,
+        FleetPlanExtension fleet,
         Map<ServiceName, SiteClosure> closed)
         implements BackendsInRotation {
     /** The plan before anything is known. */
@@ -36,13 +36,14 @@ public record Plan(
     }
 
     /** Creates a plan in which no site is closed. */
-    public Plan(long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, FleetPart fleet) {
+    public Plan(
+            long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, FleetPlanExtension fleet) {
         this(sequence, services, forwarding, fleet, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
     public Plan(long sequence, Map<ServiceName, ServicePlan> services) {
-        this(sequence, services, Forwarding.NONE, FleetPart.NONE);
+        this(sequence, services, Forwarding.NONE, FleetPlanExtension.NONE);
     }
 
     @Override
@@ -62,7 +63,7 @@ public record Plan(
         return new Plan(next, full, forwarding, fleet, closed);
     }
 
-    public Plan with(FleetPart other) {
+    public Plan with(FleetPlanExtension other) {
         return new Plan(sequence, services, forwarding, other, closed);
     }
 

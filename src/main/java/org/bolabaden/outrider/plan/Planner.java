@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.outliers.Outliers;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.support.observe.LastResults;
+import org.bolabaden.outrider.support.observe.MemoizedResults;
 
 /**
  * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same
@@ -34,7 +34,7 @@ public final class Planner {
     private final InstantSource clock;
     // Plans are made one at a time, but not always by the same thread.
     private volatile PlanCarryOver memory = PlanCarryOver.NONE;
-    private final LastResults<ServiceName, PlannedPool> pools = new LastResults<>();
+    private final MemoizedResults<ServiceName, PlannedPool> pools = new MemoizedResults<>();
 
     /**
      * The sources of a plan's inputs.
@@ -61,7 +61,7 @@ public final class Planner {
      *
      * @param fleet returns that rest under the drains in force
      */
-    public record Routed(Configuration running, Function<Drains, FleetPart> fleet) {}
+    public record Routed(Configuration running, Function<Drains, FleetPlanExtension> fleet) {}
 
     /**
      * A plan, and when another could be due although nothing happens.
@@ -138,11 +138,11 @@ public final class Planner {
      * @param sequence the plan's number
      */
     public static PlanResult plan(long sequence, PlanInput input) {
-        return plan(sequence, input, new LastResults<>());
+        return plan(sequence, input, new MemoizedResults<>());
     }
 
     /** Makes the same plan, but plans only those pools anew whose inputs differ from the last call's. */
-    static PlanResult plan(long sequence, PlanInput input, LastResults<ServiceName, PlannedPool> last) {
+    static PlanResult plan(long sequence, PlanInput input, MemoizedResults<ServiceName, PlannedPool> last) {
         last.begin(List.of(input.rules()));
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
 
@@ -170,7 +170,7 @@ public final class Planner {
                         sequence,
                         services,
                         input.registry().forwarding(),
-                        FleetPart.NONE,
+                        FleetPlanExtension.NONE,
                         input.drains().at(input.now()).closures()),
                 new PlanCarryOver(panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));

@@ -36,8 +36,8 @@ public enum ServerRule implements LowerCaseEnum {
     // Then each of these adjusts the pool, unless it has a primary.
     WEIGHTS(PoolWeights::byController),
     SLOW_START(PoolWeights::bySlowStart),
-    PRIMARY_READS(ReadPool::complete),
-    TURN(OneAtATime::of);
+    PRIMARY_READS(ReadFallbackToPrimary::complete),
+    TURN(ActivePassiveRule::of);
 
     private static final List<ServerRule> IN_ORDER = List.of(values());
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.plan;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -32,7 +32,7 @@ public record SpilloverPool(String name, RouteVariant variant, List<Server> serv
                 .filter(variant -> variant.hopKind() != RouteVariant.HopKind.HEADERS)
                 .flatMap(variant -> forwarding.wayBack(service, variant.scheme()).stream()
                         .map(own -> new SpilloverPool(
-                                HopNames.ofShare(service, variant.scheme()),
+                                HopBackendNames.ofShare(service, variant.scheme()),
                                 variant,
                                 Stream.concat(
                                                 Stream.of(new Server(own, HopWeight.ofOwnCopy(plan))),

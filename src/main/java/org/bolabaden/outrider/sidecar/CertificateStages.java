@@ -6,8 +6,8 @@ import org.bolabaden.outrider.apply.certificates.order.AccountProofs;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.fleet.peers.EncryptedPeerFetcher;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
-import org.bolabaden.outrider.fleet.peers.SealedFetch;
 import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 
 /** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
@@ -21,7 +21,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
         PeerStage peers = configuration.peers();
         AuthorityClock authorityClock = new AuthorityClock(context.clock());
         CertificateStage shared = new CertificateStage(
-                new SealedFetch(context.vertx(), peers, configuration::settings),
+                new EncryptedPeerFetcher(context.vertx(), peers, configuration::settings),
                 configuration.files(),
                 () -> haproxy.flatMap(HaproxyStage::actual)
                         .map(actual -> actual.worker().pid()),

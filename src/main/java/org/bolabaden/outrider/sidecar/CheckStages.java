@@ -6,43 +6,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
-import org.bolabaden.outrider.fleet.watch.ContainerWatch;
-import org.bolabaden.outrider.health.followed.FallGuards;
+import org.bolabaden.outrider.fleet.watch.RedundantCheckFilter;
+import org.bolabaden.outrider.health.followed.FallThresholdGuards;
 import org.bolabaden.outrider.health.followed.FollowedChecks;
-import org.bolabaden.outrider.health.followed.ProxyReport;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.RecentChecks;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
-import org.bolabaden.outrider.health.replicas.ReplicaWatch;
-import org.bolabaden.outrider.health.standby.StandbyWatch;
+import org.bolabaden.outrider.health.replicas.MixedRolePoolDetector;
+import org.bolabaden.outrider.health.standby.StandbyFailureFilter;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
-import org.bolabaden.outrider.health.verdicts.WitnessChecker;
+import org.bolabaden.outrider.health.verdicts.ReachabilityProber;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 
 /** The stages that check backends and judge their health. */
 record CheckStages(
-        AddressRule addresses,
+        AllowedAddressPolicy addresses,
         ProbeEngine engine,
-        ContainerWatch watch,
+        RedundantCheckFilter watch,
         HealthTracker health,
         RecentChecks recent,
-        WitnessChecker witnesses,
+        ReachabilityProber witnesses,
         CheckSharingStage sharing,
         HealthCheckCounter counts,
-        ReplicaWatch replicas,
-        StandbyWatch standbys,
+        MixedRolePoolDetector replicas,
+        StandbyFailureFilter standbys,
         FollowedChecks followed,
-        FallGuards falls) {
+        FallThresholdGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
-    private record Results(ProbeListener health, RecentChecks recent, HealthCheckCounter counts, ReplicaWatch replicas)
+    private record Results(
+            ProbeListener health, RecentChecks recent, HealthCheckCounter counts, MixedRolePoolDetector replicas)
             implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
@@ -60,8 +61,8 @@ record CheckStages(
 
     static CheckStages of(StageContext context, ConfigurationStages configuration, LateBoundStages later) {
         NodeSettings settings = context.settings();
-        WitnessChecker witnesses =
-                new WitnessChecker(context.events(), configuration::running, later::health, later::engine);
+        ReachabilityProber witnesses =
+                new ReachabilityProber(context.events(), configuration::running, later::health, later::engine);
         HealthCheckCounter counts = new HealthCheckCounter(
                 configuration::services, configuration.peers().checkNotices());
         HealthTracker health = new HealthTracker(
@@ -71,22 +72,22 @@ record CheckStages(
                 later::onVerdict,
                 witnesses,
                 later.sharedPacing().orWhileUp(configuration.discovery().view()::pace),
-                new EngineChecks(later::engine, counts));
+                new OnDemandCheckRunner(later::engine, counts));
 
         ProbeMetrics probes = new ProbeMetrics(context.meters(), counts::sent);
         RecentChecks recent = new RecentChecks();
-        AddressRule addresses = AddressRule.of(configuration::settings, configuration::services);
-        ReplicaWatch replicas = new ReplicaWatch(
+        AllowedAddressPolicy addresses = AllowedAddressPolicy.of(configuration::settings, configuration::services);
+        MixedRolePoolDetector replicas = new MixedRolePoolDetector(
                 () -> configuration.registry().running().registry(),
                 backend -> later.engine().probeOnce(backend));
-        FallGuards falls = new FallGuards(health);
-        StandbyWatch standbys = new StandbyWatch(
+        FallThresholdGuards falls = new FallThresholdGuards(health);
+        StandbyFailureFilter standbys = new StandbyFailureFilter(
                 health::of,
                 port -> later.engine()
                         .probePatiently(port, port.check().schedule().timeout()),
                 new Results(falls, recent, counts, replicas));
         FollowedChecks followed = new FollowedChecks(standbys, context.clock());
-        ContainerWatch watch = new ContainerWatch(
+        RedundantCheckFilter watch = new RedundantCheckFilter(
                 configuration.discovery(),
                 later::engine,
                 health,
@@ -117,7 +118,7 @@ record CheckStages(
     }
 
     /** Takes what HAProxy says of its servers. */
-    void reported(Map<BackendId, ProxyReport> reports) {
+    void reported(Map<BackendId, HaproxyServerReport> reports) {
         standbys.reported(reports, Instant.now());
         health.checkedByUsersHaproxy(falls.reported(reports));
         followed.reported(reports).forEach(engine::probeSoon);

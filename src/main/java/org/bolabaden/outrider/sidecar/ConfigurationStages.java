@@ -18,11 +18,11 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.PeerLiveness;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
-import org.bolabaden.outrider.fleet.routing.CheckedCopies;
-import org.bolabaden.outrider.fleet.routing.LastDiscovered;
+import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
+import org.bolabaden.outrider.fleet.routing.OfflineRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
-import org.bolabaden.outrider.health.drain.ClockSteps;
+import org.bolabaden.outrider.health.drain.ClockJumpTracker;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.support.observe.EventLog;
 
@@ -47,7 +47,7 @@ record ConfigurationStages(
      * @param read the registry, if the command line has read it already
      */
     static ConfigurationStages of(
-            StageContext context, Launch launch, Optional<LoadedRegistry> read, LateBoundStages later)
+            StageContext context, SidecarLaunchInputs launch, Optional<LoadedRegistry> read, LateBoundStages later)
             throws ConfigurationException {
         Path state = context.stateDirectory();
         EventLog events = context.events();
@@ -63,7 +63,7 @@ record ConfigurationStages(
                 history,
                 clock,
                 events,
-                new RegistryStage.Start(context.settings(), read, launch.force, guard, LastDiscovered::count)));
+                new RegistryStage.Start(context.settings(), read, launch.force, guard, OfflineRouting::count)));
         peers.membership().configure(registry.running());
         DrainStage drains = new DrainStage(
                 state,
@@ -71,7 +71,7 @@ record ConfigurationStages(
                 peers.drains(registry.running()),
                 events,
                 clock,
-                new ClockSteps(clock, System::nanoTime));
+                new ClockJumpTracker(clock, System::nanoTime));
         ProxyFiles files = new ProxyFiles(events);
         HaproxySource haproxy = new HaproxySource(registry::running);
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(
@@ -79,7 +79,7 @@ record ConfigurationStages(
                 peers::facts,
                 () -> PeerLiveness.of(peers.fleet()),
                 drains::inForce,
-                decided -> CheckedCopies.of(decided, later::verdict, drains.inForce(), clock.instant()),
+                decided -> CopyHealthSource.of(decided, later::verdict, drains.inForce(), clock.instant()),
                 files::authoritiesFault,
                 files,
                 later::onTraefik,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.dns.update.PublicRecords;
+import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.PeerStage;
 import org.bolabaden.outrider.health.drain.DrainStage;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.drain.DrainStage;
 final class DnsWiring {
     private DnsWiring() {}
 
-    static PublicRecords records(
+    static DnsRecordsStage records(
             StageContext context,
             ConfigurationStages configuration,
             CertificateStages certificates,
@@ -24,14 +24,14 @@ final class DnsWiring {
         NodeName self = context.settings().node();
         PeerStage peers = configuration.peers();
         DrainStage drains = configuration.drains();
-        return new PublicRecords(
-                new PublicRecords.Seams(
+        return new DnsRecordsStage(
+                new DnsRecordsStage.Seams(
                         self.value(),
                         () -> drains.inForce()
                                 .ofNode(name -> configuration.services().isSelf(name, self)),
                         () -> dead(configuration, self),
                         () -> peers.fleet().members().size() + 1),
-                new PublicRecords.Fitness(() -> belonging(peers), certificates.served()::unservedRecords, deadEdge),
+                new DnsRecordsStage.Fitness(() -> belonging(peers), certificates.served()::unservedRecords, deadEdge),
                 context.vertx(),
                 System.getenv(),
                 context.events(),
@@ -54,10 +54,10 @@ final class DnsWiring {
         return lost;
     }
 
-    private static PublicRecords.Belonging belonging(PeerStage peers) {
+    private static DnsRecordsStage.Belonging belonging(PeerStage peers) {
         if (peers.isAsking()) {
-            return PublicRecords.Belonging.UNKNOWN;
+            return DnsRecordsStage.Belonging.UNKNOWN;
         }
-        return peers.membership().isRemoved() ? PublicRecords.Belonging.REMOVED : PublicRecords.Belonging.MEMBER;
+        return peers.membership().isRemoved() ? DnsRecordsStage.Belonging.REMOVED : DnsRecordsStage.Belonging.MEMBER;
     }
 }

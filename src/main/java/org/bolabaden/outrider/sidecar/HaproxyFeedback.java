@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
-import org.bolabaden.outrider.apply.haproxy.desired.ServersInUse;
+import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveCheckSignal;
@@ -65,7 +65,7 @@ final class HaproxyFeedback implements Stage, TrafficListener {
 
     /** Takes over which servers are in use, and returns true if that calls for a new plan. */
     boolean adopt(ActualState found) {
-        Map<BackendId, InetAddress> serving = ServersInUse.of(
+        Map<BackendId, InetAddress> serving = ServersUpAtStartup.of(
                         found, stages.get().services().services().values())
                 .serving();
         boolean held = stages.get()

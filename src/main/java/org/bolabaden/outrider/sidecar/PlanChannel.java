@@ -12,7 +12,7 @@ import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 
 /**
  * The channel {@code plans}. Three appliers subscribe to it: {@link HaproxySubscriber}, {@link ProxyFilesSubscriber} and
- * {@link FilesSubscriber}.
+ * {@link RenderPlanSubscriber}.
  *
  * <p>Only {@link PlannerThread} publishes, and the subscribers run on that thread, so they must not block. A channel carries on
  * in its sender's Vert.x context, if there is one: sent from a request's thread, a plan would wait for the loop that writes

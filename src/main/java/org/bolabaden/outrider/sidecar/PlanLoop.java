@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.PlannerThread;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ReplanRequest;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -62,7 +62,7 @@ final class PlanLoop {
         stages.healthEvents().planned(planned.plan(), update.plan());
         if (stages.actual().isEmpty()) {
             // A HAProxy that answers has its weights reported when it has taken them.
-            stages.healthEvents().weighed(update.plan(), () -> Proxies.SILENT);
+            stages.healthEvents().weighed(update.plan(), () -> EffectiveBackends.SILENT);
         }
         plans.publish(update);
         planned.set(update);

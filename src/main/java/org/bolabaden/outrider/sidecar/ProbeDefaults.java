@@ -3,13 +3,13 @@ package org.bolabaden.outrider.sidecar;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.support.observe.Version;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of every probe engine, both in the sidecar and in commands that check once. */
@@ -24,7 +24,7 @@ public final class ProbeDefaults {
      * @param addresses decides which addresses of a name may be connected to
      */
     public static ProbeSettings settings(
-            NodeName node, Supplier<Registry> registry, int maxConcurrent, AddressRule addresses) {
+            NodeName node, Supplier<Registry> registry, int maxConcurrent, AllowedAddressPolicy addresses) {
         return new ProbeSettings(
                 Math.max(1, maxConcurrent),
                 Version.userAgent(),
@@ -49,7 +49,7 @@ public final class ProbeDefaults {
         public synchronized SSLContext get() {
             SSLContext context = made;
             if (context == null) {
-                context = HostRoots.context(Optional.empty());
+                context = SystemTrustManager.context(Optional.empty());
                 context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
                 made = context;
             }

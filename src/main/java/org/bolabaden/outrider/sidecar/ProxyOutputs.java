@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.files.BindCheck;
 import org.bolabaden.outrider.apply.haproxy.files.ConfigurationCheck;
-import org.bolabaden.outrider.apply.haproxy.files.HaproxyCheck;
+import org.bolabaden.outrider.apply.haproxy.files.HaproxyOutputCheck;
 import org.bolabaden.outrider.apply.haproxy.files.RenderingContext;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
@@ -22,13 +22,13 @@ import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.traffic.CounterSavingReload;
 import org.bolabaden.outrider.apply.proxyfiles.AuthScript;
 import org.bolabaden.outrider.apply.proxyfiles.HaproxyCertificateDirectory;
-import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.process.Commands;
 
-/** Sets up the {@link Outputs} with the same checks for the sidecar and for commands. */
+/** Sets up the {@link OutputUpdater} with the same checks for the sidecar and for commands. */
 public final class ProxyOutputs {
     // The master's deadline is that of a whole reload, since HAProxy 3.x answers only once the new worker has started.
     private static final Duration MASTER_DEADLINE = HaproxyReload.DEFAULT_LIMIT;
@@ -44,14 +44,14 @@ public final class ProxyOutputs {
     private ProxyOutputs() {}
 
     /** Returns the outputs for the sidecar. */
-    public static Outputs outputs(
+    public static OutputUpdater outputs(
             NodeSettings settings,
             Optional<HaproxyStage> stage,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
-            RunningTraefik traefik) {
+            LiveRouterPlanner traefik) {
         Commands commands = new Commands();
         Optional<RuntimeApplier> applier = stage.map(HaproxyStage::applier);
         Reload reload = new HaproxyReload(
@@ -70,12 +70,12 @@ public final class ProxyOutputs {
                     }
                 },
                 HaproxyReload.DEFAULT_LIMIT);
-        return new Outputs(
+        return new OutputUpdater(
                 new Renderer(),
                 store(settings, events),
                 Map.of(
                         Proxy.HAPROXY,
-                        new HaproxyCheck(
+                        new HaproxyOutputCheck(
                                 List.of(
                                         new AuthScript(),
                                         HaproxyCertificateDirectory.check(),
@@ -96,7 +96,7 @@ public final class ProxyOutputs {
     }
 
     /** Returns the outputs for a command, which has no metrics and no runtime applier. */
-    public static Outputs outputs(NodeSettings settings, EventSink events, RunningTraefik traefik) {
+    public static OutputUpdater outputs(NodeSettings settings, EventSink events, LiveRouterPlanner traefik) {
         MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,
@@ -109,7 +109,7 @@ public final class ProxyOutputs {
     }
 
     /** Makes a stopped command kill the user's commands that it started. The sidecar has a shutdown of its own. */
-    private static Outputs endingWithUs(Outputs outputs) {
+    private static OutputUpdater endingWithUs(OutputUpdater outputs) {
         Runtime.getRuntime().addShutdownHook(new Thread(outputs::close, "outputs-close"));
         return outputs;
     }
@@ -118,20 +118,20 @@ public final class ProxyOutputs {
      * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
      * checked.
      */
-    public static Outputs forLint(NodeSettings settings, RunningTraefik traefik) {
+    public static OutputUpdater forLint(NodeSettings settings, LiveRouterPlanner traefik) {
         Commands commands = new Commands();
         ConfigurationCheck haproxy = configurationCheck(settings, commands);
         Map<Proxy, OutputCheck> checks = new EnumMap<>(Proxy.class);
         checks.put(Proxy.TRAEFIK, new DynamicConfigurationCheck(traefik::dialect, traefik::named));
         checks.put(
                 Proxy.HAPROXY,
-                new HaproxyCheck(
+                new HaproxyOutputCheck(
                         haproxy.possible()
                                 ? List.of(new AuthScript(), HaproxyCertificateDirectory.check(), haproxy)
                                 : List.of(new AuthScript()),
                         new RenderingContext(OptionalLong::empty, event -> {})));
         EventSink quiet = event -> {};
-        return endingWithUs(new Outputs(
+        return endingWithUs(new OutputUpdater(
                 new Renderer(),
                 store(settings, quiet),
                 checks,

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.render.RenderMetrics;
-import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.EventLog;
 record ProxyStages(
         Optional<HaproxyStage> haproxy,
         HaproxyFeedback feedback,
-        RunningTraefik traefik,
+        LiveRouterPlanner traefik,
         TraefikMetrics traefikMetrics,
         OutputStage outputs) {
 
@@ -54,8 +54,8 @@ record ProxyStages(
                 new HaproxyStage.Listeners(haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback));
         haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
         Runnable render = () -> stages.get().outputs().look();
-        RunningTraefik traefik =
-                RunningTraefik.following(configuration.poller().health(), configuration::settings, render, events);
+        LiveRouterPlanner traefik =
+                LiveRouterPlanner.following(configuration.poller().health(), configuration::settings, render, events);
         TraefikMetrics traefikMetrics = new TraefikMetrics(
                 () -> configuration.settings().traefik().metrics(),
                 () -> configuration.services().services().keySet(),

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.report.notify.send.Notifications;
+import org.bolabaden.outrider.report.notify.send.NotificationStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.Heartbeat;
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */
 final class RunningStages {
     private final Supplier<Stages> stages;
-    private final Notifications notifications;
+    private final NotificationStage notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
     private final AtomicReference<KnownNodes> judgedBy = new AtomicReference<>(KnownNodes.NONE);
@@ -34,7 +34,7 @@ final class RunningStages {
     private Optional<Configuration> followed = Optional.empty();
 
     /** @param stages supplies the stages, which are made later because some of them call this object */
-    RunningStages(Supplier<Stages> stages, Notifications notifications) {
+    RunningStages(Supplier<Stages> stages, NotificationStage notifications) {
         this.stages = stages;
         this.notifications = notifications;
     }

@@ -35,7 +35,7 @@ class Sidecar {
             SidecarWiring wiring,
             Stages stages,
             Vertx web,
-            @Identifier(StageLoop.NAME) Vertx vertx,
+            @Identifier(StageEventLoop.NAME) Vertx vertx,
             MeterRegistry meters,
             Listener listener) {
         this.running = wiring.running();
@@ -59,7 +59,8 @@ class Sidecar {
             throw refused;
         }
         agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheck.start(vertx, listen, stages));
-        ThreadWatchdog watch = new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, StageLoop.EVENT_LOOP, vertx));
+        ThreadWatchdog watch =
+                new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, StageEventLoop.EVENT_LOOP, vertx));
         watchdog = Optional.of(watch);
         Gauge.builder("outrider.threads.stuck", watch, now -> now.faults().size())
                 .description("Threads of this sidecar that are stuck.")

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
 import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
 import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
-import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.config.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.docker.faults.AuthWarnings;
-import org.bolabaden.outrider.fleet.peers.SealedFetch;
+import org.bolabaden.outrider.fleet.peers.EncryptedPeerFetcher;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.saved.RestoredNames;
@@ -48,14 +48,14 @@ import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
 import org.bolabaden.outrider.plan.ReplanRequest;
-import org.bolabaden.outrider.report.frontdoor.BackendCertificates;
+import org.bolabaden.outrider.report.frontdoor.CertificateChangeRecheck;
+import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
-import org.bolabaden.outrider.report.frontdoor.NameLookups;
 import org.bolabaden.outrider.report.frontdoor.RouteMonitor;
 import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
-import org.bolabaden.outrider.report.notify.send.Notifications;
+import org.bolabaden.outrider.report.notify.send.NotificationStage;
 import org.bolabaden.outrider.report.notify.send.PeerLink;
 import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
@@ -74,7 +74,7 @@ import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.LibraryLog;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
-import org.bolabaden.outrider.support.observe.SharedCollectors;
+import org.bolabaden.outrider.support.observe.SharedPrometheusRegistry;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
@@ -91,14 +91,14 @@ class SidecarWiring {
     SidecarWiring(
             @ConfigProperty(name = "quarkus.application.version") String version,
             MeterRegistry meters,
-            SharedCollectors prometheus,
-            @Identifier(StageLoop.NAME) Vertx vertx,
+            SharedPrometheusRegistry prometheus,
+            @Identifier(StageEventLoop.NAME) Vertx vertx,
             Vertx readers,
             PlanChannel plans,
             @Connector("redis-sentinel") SentinelConnector sentinels)
             throws ConfigurationException {
         Clock clock = Clock.systemUTC();
-        Launch launch = Launch.current();
+        SidecarLaunchInputs launch = SidecarLaunchInputs.current();
         Optional<LoadedRegistry> read = launch.takeRegistry();
         NodeSettings settings = launch.settings;
         String node = settings.node().value();
@@ -108,7 +108,7 @@ class SidecarWiring {
         VerdictStage verdict = new VerdictStage(this::stages, published, events);
         LatestPlan planned = new LatestPlan();
         // Notifications come first, so that they also report the faults that the start finds.
-        Notifications notifications = new Notifications(
+        NotificationStage notifications = new NotificationStage(
                 node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters), published, planned::plan);
         notifications.follow(settings.receivers());
         running = new RunningStages(this::stages, notifications);
@@ -177,7 +177,7 @@ class SidecarWiring {
                         node,
                         () -> stages().sample(),
                         () -> stages().requests().traffic(),
-                        proxies.haproxy().map(HaproxyStage::observer).orElseGet(Observer::new),
+                        proxies.haproxy().map(HaproxyStage::observer).orElseGet(DryRunObserver::new),
                         events,
                         clock),
                 verdict,
@@ -205,7 +205,7 @@ class SidecarWiring {
                 configuration.replica(),
                 configuration.registry(),
                 configuration.distribution()::isByPeers,
-                new SealedFetch(context.vertx(), configuration.peers(), configuration::settings),
+                new EncryptedPeerFetcher(context.vertx(), configuration.peers(), configuration::settings),
                 running::reloadAfter,
                 context.events());
     }
@@ -260,7 +260,7 @@ class SidecarWiring {
     private List<Stage> inOrder(
             StageContext context, ConfigurationStages configuration, HaproxyFeedback feedback, OrderStage orders) {
         TraefikPoller poller = configuration.poller();
-        List<Stage> all = new ArrayList<>(List.of(new YoungHeap(), stages.proxyFiles()));
+        List<Stage> all = new ArrayList<>(List.of(new YoungGenerationSizer(), stages.proxyFiles()));
         stages.haproxy().ifPresent(all::add);
         all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
         all.addAll(List.of(checks.standbys(), checks.followed(), checks.falls()));
@@ -307,11 +307,11 @@ class SidecarWiring {
                         () -> stages().actual().isPresent(),
                         discovery.healthyRoutes()::misrouted,
                         discovery::labelFaults,
-                        new NameLookups(
+                        new DnsPresenceCheck(
                                 HostResolver.Lookup.ofTheMachine(),
                                 lookup -> resolving.executeBlocking(Executors.callable(lookup), false))),
                 certificates.served(),
-                new BackendCertificates.Inputs(
+                new CertificateChangeRecheck.Inputs(
                         discovery::watched,
                         backend -> checks.health().of(backend).flatMap(BackendHealth::last),
                         checks.engine()::probeOnce,
@@ -335,7 +335,7 @@ class SidecarWiring {
                                 stages.registry().watched().stream(),
                                 stages.outputs().templates(stages.settings()))
                         .collect(Collectors.toSet()),
-                Launch.current().signals::takeHangup,
+                SidecarLaunchInputs.current().signals::takeHangup,
                 running::onFilesChanged,
                 stages.distribution()::settleTime,
                 stages.events());

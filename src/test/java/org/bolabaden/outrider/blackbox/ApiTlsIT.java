@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.bolabaden.outrider.support.observe.GuardsOrWrites;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -239,7 +239,7 @@ class ApiTlsIT {
         start();
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(
-                PemFiles.credentials(new CheckTls.Credentials(caller.certificate(), caller.key())),
+                PemFiles.credentials(new HealthCheckTlsSettings.Credentials(caller.certificate(), caller.key())),
                 PemFiles.authorities(ours.authority()),
                 null);
         try (SSLSocket kept = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", sidecar.port())) {

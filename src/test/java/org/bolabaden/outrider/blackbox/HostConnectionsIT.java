@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.endtoend.rig.Fleet;
 import org.bolabaden.outrider.support.names.SilentAddress;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,7 +106,8 @@ class HostConnectionsIT {
 
     private HttpsServer serve(Pki.Issued own) throws IOException, GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(PemFiles.credentials(new CheckTls.Credentials(own.certificate(), own.key())), null, null);
+        tls.init(
+                PemFiles.credentials(new HealthCheckTlsSettings.Credentials(own.certificate(), own.key())), null, null);
         HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.9", FreePorts.next()), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/", exchange -> {

@@ -27,11 +27,11 @@ import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.routing.CheckedCopies;
+import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
-import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -71,7 +71,7 @@ final class CaseNode {
         this.files = folder.configuration(name, now);
         this.entryPoints = folder.list("entry-points.yaml");
         this.facts = facts;
-        RoutingMemory blank = RoutingMemory.of(
+        RoutingCarryOver blank = RoutingCarryOver.of(
                 SavedRouting.NONE,
                 files,
                 new HopSecret("%032x".formatted(name.value().hashCode())),
@@ -81,7 +81,7 @@ final class CaseNode {
 
     void turn(List<CaseNode> others, Instant now) throws IOException {
         CasePeers peers = new CasePeers(others, facts.dead);
-        Map<CopyState.Of, CopyState> checked = CheckedCopies.of(
+        Map<CopyState.Of, CopyState> checked = CopyHealthSource.of(
                 routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
         routing = FleetRouting.decide(
                 new FleetFacts(

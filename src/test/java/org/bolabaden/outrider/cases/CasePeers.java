@@ -14,13 +14,13 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What a node of a case knows of the others. Every link works, and a dead node's last report stays. */
@@ -31,12 +31,12 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
         dead = Map.copyOf(dead);
     }
 
-    PeerFacts reports() {
+    LatestPeerReports reports() {
         Set<NodeName> answering = all.stream()
                 .map(peer -> peer.name)
                 .filter(name -> !dead.containsKey(name))
                 .collect(Collectors.toSet());
-        return new PeerFacts(
+        return new LatestPeerReports(
                         part(OwnReport::offers),
                         part(OwnReport::containers),
                         part(OwnReport::ages),
@@ -57,7 +57,7 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                 new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopProbeResult(edge(peer), true, true, true)));
         return new FleetFacts.LinkFacts(
                 new KnownHops("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
-                Links.WHOLE,
+                NodeLinkReport.WHOLE,
                 dead);
     }
 

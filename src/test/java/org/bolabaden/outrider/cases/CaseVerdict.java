@@ -16,14 +16,14 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.WantedServices;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.EdgeEvidence;
 import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.ServiceHosts;
@@ -72,13 +72,13 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                 now,
                 plan,
                 node.health(),
-                Proxies.SILENT,
+                EffectiveBackends.SILENT,
                 EventSilences.planned(running.registry(), facts.drains, now),
                 fleet.stream().map(one -> contact(one.name)).toList(),
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                EdgeEvidence.of(ways),
+                LocalProxyEvidence.of(ways),
                 findings(plan));
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
-import org.bolabaden.outrider.apply.render.engine.ServiceTexts;
+import org.bolabaden.outrider.apply.render.engine.ServiceFragmentCache;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class KeptRoutesTest {
     @Test
     void afterAnyOtherCaseTheTextIsThatOfAFirstRendering() throws Exception {
         Renderer renderer = new Renderer();
-        ServiceTexts kept = new ServiceTexts();
+        ServiceFragmentCache kept = new ServiceFragmentCache();
         int routes = 0;
         for (CaseFolder folder : CaseFolder.all()) {
             CaseFleet fleet = new CaseFleet(folder);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +19,6 @@ class EmojiInMessagesTest {
         mistakes.add(SourcePosition.startOf(Path.of("services.yaml")), text);
 
         assertThat(mistakes.sorted().getFirst().toString()).endsWith("…").matches(VisibleLine::is);
-        assertThat(ProgramOutput.ofAny().shown(text)).matches(VisibleLine::is);
+        assertThat(ProgramOutputRedactor.ofAny().shown(text)).matches(VisibleLine::is);
     }
 }

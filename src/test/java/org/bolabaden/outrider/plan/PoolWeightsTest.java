@@ -66,7 +66,7 @@ class PoolWeightsTest {
         Plan plan = (percent < 100 ? situation.lowered(SLOW, percent) : situation)
                 .decide()
                 .plan();
-        return events.after(plan, () -> Proxies.SILENT, Situation.NOW.plusSeconds(second)).stream()
+        return events.after(plan, () -> EffectiveBackends.SILENT, Situation.NOW.plusSeconds(second)).stream()
                 .map(event -> event.from().orElseThrow() + " to " + event.to().orElseThrow());
     }
 

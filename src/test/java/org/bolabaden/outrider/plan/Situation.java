@@ -33,7 +33,7 @@ import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
 import org.bolabaden.outrider.health.weights.PoolShares;
 import org.bolabaden.outrider.health.weights.WeightShare;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * Builds the planner's input. By default, backends belong to the service {@code site}, and the time is {@link #NOW}.
@@ -173,7 +173,7 @@ public final class Situation {
 
     /** The service {@code site} has one primary at the most, which is asked for by {@code ROLE}. */
     Situation withPrimary() {
-        sources.put(new ServiceName("site"), new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF));
+        sources.put(new ServiceName("site"), new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
         return this;
     }
 

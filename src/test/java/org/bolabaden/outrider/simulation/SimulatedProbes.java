@@ -16,8 +16,8 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.ReachabilityCheck;
 import org.bolabaden.outrider.health.verdicts.ReachabilityEvidence;
+import org.bolabaden.outrider.health.verdicts.ReachabilityTargets;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.health.verdicts.Witnesses;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -89,7 +89,7 @@ final class SimulatedProbes implements ReachabilityCheck {
     }
 
     private List<Endpoint> endpoints() {
-        return Witnesses.of(
+        return ReachabilityTargets.of(
                 running.get().settings(), running.get().registry(), List.of(InetAddress.ofLiteral("10.9.9.1")));
     }
 
@@ -107,7 +107,7 @@ final class SimulatedProbes implements ReachabilityCheck {
         machine.later(1_000, () -> {
             board.others().forEach(id -> in(id, 0));
             for (Endpoint witness : endpoints()) {
-                machine.probe(Witnesses.asked(witness), result -> heard(witness, result));
+                machine.probe(ReachabilityTargets.asked(witness), result -> heard(witness, result));
             }
             machine.later(TOGETHER, () -> asking = false);
         });

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.sync.SimulatedDriver;
 import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.RenderSchedule;
 import org.bolabaden.outrider.apply.render.SimulatedOutputs;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
@@ -52,7 +52,7 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.plan.FleetPart;
+import org.bolabaden.outrider.plan.FleetPlanExtension;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
@@ -81,7 +81,7 @@ public final class SimulatedSidecar {
     private final SimulatedDriver driver;
     private final SimulatedProbes probes;
     private final Commands commands = new Commands();
-    private final Outputs outputs;
+    private final OutputUpdater outputs;
     private final Planner maker;
     private final SimulatedLoop applying;
     private final SimulatedLoop cutting;
@@ -150,7 +150,7 @@ public final class SimulatedSidecar {
         maker = new Planner(
                 new Planner.Sources(
                         () -> ++sequence,
-                        () -> new Planner.Routed(running(), _ -> FleetPart.NONE),
+                        () -> new Planner.Routed(running(), _ -> FleetPlanExtension.NONE),
                         board,
                         machine::primaries,
                         drains::settle,
@@ -327,7 +327,7 @@ public final class SimulatedSidecar {
         statuses = outputs.apply(
                 now.settings().templates(),
                 TemplateModelBuilder.of(now.settings(), now.registryVersion(), now.plan(), LocalTraefikModel.EMPTY),
-                Outputs.Mode.NORMAL);
+                OutputUpdater.Mode.NORMAL);
         driver.applier().filesWritten(now.plan().sequence());
         applying.wake();
         return pace.due() - machine.nanos();

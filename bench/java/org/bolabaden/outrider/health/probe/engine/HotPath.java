@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.protocols.HttpProber;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
@@ -125,7 +125,7 @@ public class HotPath {
     @Benchmark
     public NextStep answerJudged() {
         Prober conversation = plain.begin();
-        conversation.connected(Instant.EPOCH, PeerDetails.NOTHING);
+        conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
         return conversation.received(answer.rewind());
     }
 
@@ -133,14 +133,14 @@ public class HotPath {
     @Benchmark
     public NextStep answerWithBodyJudged() {
         Prober conversation = expectingText.begin();
-        conversation.connected(Instant.EPOCH, PeerDetails.NOTHING);
+        conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
         return conversation.received(answer.rewind());
     }
 
     /** The request's bytes into the buffer that the system call takes. */
     @Benchmark
     public ByteBuffer requestWritten() {
-        NextStep.Say request = (NextStep.Say) plain.begin().connected(Instant.EPOCH, PeerDetails.NOTHING);
+        NextStep.Say request = (NextStep.Say) plain.begin().connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
         scratch.clear();
         request.writeTo(scratch);
         return scratch.flip();

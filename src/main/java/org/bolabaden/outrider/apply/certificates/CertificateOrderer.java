@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.certificates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** The part that orders certificates, as the other stages use it. No method may block. */
 public interface CertificateOrderer {
@@ -15,9 +15,10 @@ public interface CertificateOrderer {
      * @param failure the last failure in the fleet, until an order succeeds
      * @param skipped true if no certificate is expected for these names; the state says why
      */
-    record Order(NameSet names, String state, Optional<Instant> due, Optional<Failure> failure, boolean skipped) {
+    record Order(
+            CertificateDomains names, String state, Optional<Instant> due, Optional<Failure> failure, boolean skipped) {
         /** Creates the order of a certificate that is expected. */
-        public Order(NameSet names, String state, Optional<Instant> due, Optional<Failure> failure) {
+        public Order(CertificateDomains names, String state, Optional<Instant> due, Optional<Failure> failure) {
             this(names, state, due, failure, false);
         }
     }
@@ -37,5 +38,5 @@ public interface CertificateOrderer {
      * @param name a host name; empty: every set
      * @return the sets that will be ordered
      */
-    List<NameSet> renew(Optional<String> name);
+    List<CertificateDomains> renew(Optional<String> name);
 }

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * Decides between certificates for the same names, in the same way on every node.
@@ -39,8 +39,8 @@ public final class CertificateRanking {
     }
 
     /** Returns the best certificate for each set of names. */
-    public static SortedMap<NameSet, CertificateFacts> of(Collection<CertificateFacts> all, Instant now) {
-        SortedMap<NameSet, CertificateFacts> winners = new TreeMap<>();
+    public static SortedMap<CertificateDomains, CertificateFacts> of(Collection<CertificateFacts> all, Instant now) {
+        SortedMap<CertificateDomains, CertificateFacts> winners = new TreeMap<>();
         all.forEach(one -> winners.merge(one.names(), one, BinaryOperator.maxBy(at(now))));
         return winners;
     }

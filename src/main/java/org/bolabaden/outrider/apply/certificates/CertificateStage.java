@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.observe.Heartbeat;
  * thread.
  */
 public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
-    private final CertificateKeeper.Surroundings context;
+    private final CertificateSyncWorker.Surroundings context;
     private final Runnable reportListener;
     private final Runnable orderer;
     private volatile Optional<Running> running = Optional.empty();
@@ -38,7 +38,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     private volatile String orders = CertificateReport.NO_ORDERS;
     private Optional<NodeSettings> settings = Optional.empty();
 
-    private record Running(CertificateStore held, CertificateKeeper keeper) {}
+    private record Running(CertificateStore held, CertificateSyncWorker keeper) {}
 
     /**
      * Creates the stage, which does nothing until it is configured.
@@ -57,10 +57,10 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
             InstantSource clock) {
         this.reportListener = reportListener;
         this.orderer = orderer;
-        this.context = new CertificateKeeper.Surroundings(
+        this.context = new CertificateSyncWorker.Surroundings(
                 peers,
                 files,
-                () -> registry.map(EdgeNames::of).orElse(Set.of()),
+                () -> registry.map(TlsHostNames::of).orElse(Set.of()),
                 haproxyWorker,
                 this::changed,
                 new CertificateFaultLog(events),
@@ -83,7 +83,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
             return;
         }
         CertificateStore held = running.map(Running::held).orElseGet(() -> load(now));
-        running = Optional.of(new Running(held, new CertificateKeeper(now, held, context)));
+        running = Optional.of(new Running(held, new CertificateSyncWorker(now, held, context)));
     }
 
     private CertificateStore load(NodeSettings now) {

@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -31,8 +31,8 @@ final class CertificateStore {
     private final Path directory;
     private final EventSink events;
     private final StateWriter disk;
-    private final SortedMap<NameSet, KeyedCertificate> held = new TreeMap<>();
-    private final Set<NameSet> unsaved = new TreeSet<>();
+    private final SortedMap<CertificateDomains, KeyedCertificate> held = new TreeMap<>();
+    private final Set<CertificateDomains> unsaved = new TreeSet<>();
     private volatile List<KeyedCertificate> all = List.of();
 
     /**
@@ -139,7 +139,7 @@ final class CertificateStore {
 
     private void writeUnsaved() throws IOException {
         DurableDirectory.makePrivate(directory);
-        for (NameSet names : unsaved) {
+        for (CertificateDomains names : unsaved) {
             Path file = directory.resolve(CertificateText.fileName(names));
             KeyedCertificate certificate = held.get(names);
             if (certificate == null) {

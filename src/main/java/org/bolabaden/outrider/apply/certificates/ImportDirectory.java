@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.FileErrors;
-import org.bolabaden.outrider.support.secret.PlainFile;
+import org.bolabaden.outrider.support.secret.RegularFileReader;
 import org.bolabaden.outrider.support.secret.SecretFile;
-import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /**
  * Reads {@code certificates.import_dir}. Its files are read only after two scans in a row found them unchanged, so that
@@ -90,7 +90,7 @@ final class ImportDirectory {
                 refused.put(file, String.valueOf(unusable.getMessage()));
             }
         }
-        ImportedPairs pairs = new ImportedPairs(texts, origin, now);
+        CertificateKeyMatcher pairs = new CertificateKeyMatcher(texts, origin, now);
         found = new LinkedHashMap<>();
         pairs.found().forEach(one -> found.put(one, pairs.fileOf(one)));
         refused.keySet().removeIf(this::isUnpacked);
@@ -127,7 +127,7 @@ final class ImportDirectory {
     }
 
     private boolean hasKnownRoot(X509Certificate leaf) {
-        return HostRoots.knowsIssuer(leaf) || caFiles.stream().anyMatch(file -> hasRootOf(file, leaf));
+        return SystemTrustManager.knowsIssuer(leaf) || caFiles.stream().anyMatch(file -> hasRootOf(file, leaf));
     }
 
     private static boolean hasRootOf(Path caFile, X509Certificate leaf) {
@@ -151,7 +151,7 @@ final class ImportDirectory {
     /** A file that cannot be read counts as empty, unless its name says that Outrider needs its content. */
     private static byte[] content(Path file) throws IOException {
         try {
-            return PlainFile.bytes(file, LARGEST);
+            return RegularFileReader.bytes(file, LARGEST);
         } catch (IOException unreadable) {
             if (ImportFormats.isExpected(file) && !ImportFormats.isPacked(file)) {
                 throw unreadable;

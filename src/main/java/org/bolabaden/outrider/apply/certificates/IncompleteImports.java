@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds what is missing among the readable files of {@code import_dir}: a certificate's chain, or a key's certificate. Pure. */
-record IncompleteImports(Path top, Map<Path, PemText> files, ImportedPairs pairs) {
+record IncompleteImports(Path top, Map<Path, PemText> files, CertificateKeyMatcher pairs) {
     private static final int LONGEST_NAME = 120;
 
     /**

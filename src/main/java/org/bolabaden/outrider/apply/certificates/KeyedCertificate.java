@@ -5,9 +5,9 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.List;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.files.Sha256;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -41,7 +41,7 @@ public final class KeyedCertificate {
             throw new UnusableCertificateException("there is no certificate");
         }
         X509Certificate leaf = chain.getFirst();
-        NameSet names = NameSet.require(leaf);
+        CertificateDomains names = CertificateDomains.require(leaf);
         CertificateChecks.requireServable(chain, key);
         try {
             StringBuilder text = new StringBuilder();

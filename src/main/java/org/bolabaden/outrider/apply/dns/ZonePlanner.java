@@ -29,11 +29,12 @@ public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
 
     private final DesiredRecords wanted;
-    private final OwnRecords records;
+    private final RecordAttributeRules records;
 
     private ZonePlanner(DesiredRecords wanted, List<ZoneRecord> all) {
         this.wanted = wanted;
-        this.records = new OwnRecords(wanted, all.stream().sorted(ORDER).toList());
+        this.records =
+                new RecordAttributeRules(wanted, all.stream().sorted(ORDER).toList());
     }
 
     /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.files.BindAddress;
-import org.bolabaden.outrider.apply.haproxy.files.ConfigurationWords;
+import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
 import org.bolabaden.outrider.apply.haproxy.files.UserSections;
 import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
@@ -123,7 +123,7 @@ public final class HaproxyFrontends {
         for (UserSections.Section section : UserSections.split(configuration)) {
             if (section.word().equals("frontend") || section.word().equals("listen")) {
                 List<List<String>> lines = section.lines().stream()
-                        .map(ConfigurationWords::of)
+                        .map(ConfigLineTokenizer::of)
                         .filter(words -> words.size() > 1)
                         .toList();
                 List<Bind> bound =

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
 import org.bolabaden.outrider.apply.haproxy.sessions.OldWorkerSweep;
+import org.bolabaden.outrider.apply.haproxy.sessions.PrimarySwitchListener;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
-import org.bolabaden.outrider.apply.haproxy.sessions.SwitchListener;
 import org.bolabaden.outrider.apply.haproxy.socket.AbandonedSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
@@ -26,12 +26,12 @@ import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.BackendDifferences;
 import org.bolabaden.outrider.apply.haproxy.sync.Comparison;
-import org.bolabaden.outrider.apply.haproxy.sync.EarlierChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
+import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.traffic.ConfiguredBalancing;
-import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
-import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
+import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.apply.haproxy.traffic.PassiveChecks;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficListener;
 import org.bolabaden.outrider.apply.haproxy.traffic.TrafficMetrics;
@@ -42,8 +42,8 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -58,7 +58,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     private final PassiveChecks passiveChecks;
     private final SessionCount sessions;
     private final Set<Section> unrendered;
-    private final HaproxyRequests requests;
+    private final HaproxyRequestCounter requests;
     // True if HAProxy is the only proxy for which files are rendered.
     private final boolean onlyProxy;
     private final boolean rendered;
@@ -66,7 +66,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
     public record Listeners(
             ApplierListener applier,
-            SwitchListener switches,
+            PrimarySwitchListener switches,
             RuntimeApplier.FirstMeeting meeting,
             TrafficListener traffic) {}
 
@@ -93,7 +93,7 @@ public final class HaproxyStage implements Stage, CauseSource {
                 new ConfigurationFiles(
                         settings.haproxy().config(),
                         ours.stream().map(NodeSettings.Template::output).toList()),
-                EarlierChanges.in(settings.stateDir(), upgraded, events),
+                PreviousRunChanges.in(settings.stateDir(), upgraded, events),
                 events,
                 listeners.applier(),
                 listeners.meeting(),
@@ -105,7 +105,7 @@ public final class HaproxyStage implements Stage, CauseSource {
         unrendered = ManagedServices.unrendered(settings.templates());
         passiveChecks = new PassiveChecks(runtime, applier, listeners.traffic(), events);
         sessions = new SessionCount(runtime, master, applier);
-        requests = new HaproxyRequests(runtime, applier);
+        requests = new HaproxyRequestCounter(runtime, applier);
     }
 
     /**
@@ -129,7 +129,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** Returns the source of observations, which has none while Outrider steers. */
-    public Observer observer() {
+    public DryRunObserver observer() {
         return passiveChecks.observer();
     }
 
@@ -195,7 +195,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** Returns the counter of the clients' requests. */
-    public HaproxyRequests requests() {
+    public HaproxyRequestCounter requests() {
         return requests;
     }
 
@@ -212,9 +212,9 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** Returns which backends get new sessions from HAProxy. */
-    public Proxies proxies() {
+    public EffectiveBackends proxies() {
         return isSilent() && death().isEmpty()
-                ? Proxies.SILENT
+                ? EffectiveBackends.SILENT
                 : applier.reading().proxies(onlyProxy);
     }
 

@@ -20,8 +20,8 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
@@ -50,7 +50,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
 
     private final Worker worker;
     private final Queue<FutureTask<Boolean>> handed = new ConcurrentLinkedQueue<>();
-    private final LastResult<Map<RouterFile, Optional<String>>> printed = new LastResult<>();
+    private final MemoizedResult<Map<RouterFile, Optional<String>>> printed = new MemoizedResult<>();
 
     private volatile Optional<String> routersFault = Optional.empty();
     private volatile Optional<String> authoritiesFault = Optional.empty();
@@ -58,11 +58,11 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     private volatile boolean closed;
 
     // The next three fields are guarded by this object's lock.
-    private Wanted wanted = new Wanted(0, OwnFiles.NONE);
-    private OwnFiles written = OwnFiles.NONE;
+    private Wanted wanted = new Wanted(0, PlannedAuxiliaryFiles.NONE);
+    private PlannedAuxiliaryFiles written = PlannedAuxiliaryFiles.NONE;
     private long writtenPlan;
 
-    private record Wanted(long plan, OwnFiles files) {}
+    private record Wanted(long plan, PlannedAuxiliaryFiles files) {}
 
     private interface Writing {
         void write() throws IOException;
@@ -86,7 +86,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     }
 
     /** Takes the files of a new plan. Never blocks. */
-    public synchronized void follow(long plan, OwnFiles files) {
+    public synchronized void follow(long plan, PlannedAuxiliaryFiles files) {
         boolean same = Objects.equals(files, wanted.files()) && Objects.equals(files, written);
         wanted = new Wanted(plan, files);
         if (same) {
@@ -135,7 +135,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     }
 
     /** Writes every file that can be written, and returns the first fault. */
-    private Optional<String> writeRouters(OwnFiles files) {
+    private Optional<String> writeRouters(PlannedAuxiliaryFiles files) {
         List<String> faults = new ArrayList<>();
         printed.of(List.of(files.routers()), files::texts)
                 .forEach((file, text) -> faultOf(() -> write(files.rendered(), file, text))
@@ -153,7 +153,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
         }
     }
 
-    private static void write(OwnFiles.Authorities copy) throws IOException {
+    private static void write(PlannedAuxiliaryFiles.Authorities copy) throws IOException {
         byte[] content = copy.pem().getBytes(StandardCharsets.US_ASCII);
         if (!Files.exists(copy.file()) || !Arrays.equals(Files.readAllBytes(copy.file()), content)) {
             try (AtomicFile.Pending pending = AtomicFile.prepare(copy.file(), content)) {
@@ -163,7 +163,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     }
 
     /** The file holds a 1, because keepalived multiplies its content by a weight. */
-    private static void write(OwnFiles.DrainFlag flag) throws IOException {
+    private static void write(PlannedAuxiliaryFiles.DrainFlag flag) throws IOException {
         if (flag.drained() == Files.exists(flag.file())) {
             return;
         }

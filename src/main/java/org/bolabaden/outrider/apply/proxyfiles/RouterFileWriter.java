@@ -14,7 +14,7 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.support.files.AtomicFile;
-import org.bolabaden.outrider.support.files.DraftDirectory;
+import org.bolabaden.outrider.support.files.StagingDirectory;
 
 /**
  * Writes one {@link RouterFile}. One file that Traefik cannot read makes it drop its whole directory, so each is checked like the
@@ -39,7 +39,7 @@ final class RouterFileWriter {
         if (!problems.isEmpty()) {
             throw new IOException("Traefik would refuse " + problems.getFirst());
         }
-        DraftDirectory.makeBeside(file);
+        StagingDirectory.makeBeside(file);
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, content)) {
             shareLike(rendered, pending.path());
             pending.commit();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
-import org.bolabaden.outrider.support.files.DraftDirectory;
+import org.bolabaden.outrider.support.files.StagingDirectory;
 import org.bolabaden.outrider.support.process.SocketOwners;
 
 /**
@@ -47,7 +47,7 @@ final class TraefikCertificateFile {
                 && !DynamicConfigurationCheck.problemsOfOwn(file, text).isEmpty()) {
             throw new IOException("Traefik would refuse the file");
         }
-        DraftDirectory.makeBeside(file);
+        StagingDirectory.makeBeside(file);
         readers.write(file, text);
     }
 

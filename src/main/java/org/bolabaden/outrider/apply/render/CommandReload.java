@@ -7,7 +7,7 @@ import org.bolabaden.outrider.apply.render.check.MissingPrograms;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
@@ -43,6 +43,9 @@ public record CommandReload(Commands commands, Duration limit) implements Reload
     private static String suffix(String output) {
         return output.isBlank()
                 ? ""
-                : ": " + output.lines().map(ProgramOutput.ofAny()::shown).collect(Collectors.joining("\n"));
+                : ": "
+                        + output.lines()
+                                .map(ProgramOutputRedactor.ofAny()::shown)
+                                .collect(Collectors.joining("\n"));
     }
 }

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.AtomicFile;
-import org.bolabaden.outrider.support.files.DraftDirectory;
 import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.files.StagingDirectory;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -27,7 +27,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
 
     private static AtomicFile.Pending prepare(Template template, FileContent content) throws IOException {
         if (Proxy.of(template) == Proxy.TRAEFIK) {
-            DraftDirectory.makeBeside(template.output());
+            StagingDirectory.makeBeside(template.output());
         }
         return AtomicFile.prepare(template.output(), content.bytes());
     }

@@ -45,7 +45,7 @@ public final class OutputStage implements Stage, CauseSource {
     private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
     private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
 
-    private final Outputs outputs;
+    private final OutputUpdater outputs;
     private final EventSink events;
     private final Preceding preceding;
     private final LongConsumer delivered;
@@ -120,8 +120,10 @@ public final class OutputStage implements Stage, CauseSource {
     }
 
     private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {
-        Outputs.Mode mode() {
-            return forced ? Outputs.Mode.FORCE : waiting.isEmpty() ? Outputs.Mode.NORMAL : Outputs.Mode.ASKED;
+        OutputUpdater.Mode mode() {
+            return forced
+                    ? OutputUpdater.Mode.FORCE
+                    : waiting.isEmpty() ? OutputUpdater.Mode.NORMAL : OutputUpdater.Mode.ASKED;
         }
     }
 
@@ -133,7 +135,11 @@ public final class OutputStage implements Stage, CauseSource {
      * @param traefik the Traefik on this node, which also has routers from other sources
      */
     public OutputStage(
-            Outputs outputs, EventSink events, Preceding preceding, LongConsumer delivered, LocalTraefikModel traefik) {
+            OutputUpdater outputs,
+            EventSink events,
+            Preceding preceding,
+            LongConsumer delivered,
+            LocalTraefikModel traefik) {
         this.preceding = preceding;
         this.traefik = traefik;
         this.outputs = outputs;

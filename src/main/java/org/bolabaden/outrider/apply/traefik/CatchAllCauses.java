@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -34,7 +34,7 @@ final class CatchAllCauses {
     private static final int LONGEST_NAME = 200;
 
     private final Template template;
-    private final LastResult<List<Cause>> last = new LastResult<>();
+    private final MemoizedResult<List<Cause>> last = new MemoizedResult<>();
 
     CatchAllCauses(Template template) {
         this.template = template;

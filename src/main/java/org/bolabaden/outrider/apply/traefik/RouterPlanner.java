@@ -49,7 +49,7 @@ final class RouterPlanner {
     private final ForeignConfiguration existing;
 
     private final TraefikRules rules;
-    private final CatchAllFloor floor;
+    private final CatchAllPriorityLift floor;
     private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
     private final List<ForeignRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
@@ -61,7 +61,7 @@ final class RouterPlanner {
             List<ForeignRouter> before,
             Collection<Service> services) {
         this.rules = new TraefikRules(services);
-        this.floor = new CatchAllFloor(existing, services);
+        this.floor = new CatchAllPriorityLift(existing, services);
         this.settings = settings;
         this.existing = existing;
 

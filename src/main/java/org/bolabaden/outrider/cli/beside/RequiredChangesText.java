@@ -76,7 +76,9 @@ record RequiredChangesText(TraefikContainer traefik, StaticConfiguration setting
                         .map(setting -> new RequiredSetting(settings.spelt(setting.keys()), setting.value()))
                         .sorted(Comparator.comparing(setting -> String.join(" ", setting.keys())))
                         .toList());
-        return settings.form().isFile() ? lines : items(settings.form() == SettingsForm.FLAGS ? "" : "-e ", lines);
+        return settings.form().isFile()
+                ? lines
+                : items(settings.form() == StaticConfigFormat.FLAGS ? "" : "-e ", lines);
     }
 
     /**

@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param file its path in the container, if the form is a file
  * @param changed true if that file was written after Traefik had started
  */
-record StaticConfiguration(SettingsForm form, TraefikConfigTree tree, Optional<Path> file, boolean changed) {
+record StaticConfiguration(StaticConfigFormat form, TraefikConfigTree tree, Optional<Path> file, boolean changed) {
     /** Reads a file of the container. */
     interface ContainerFiles {
         Optional<ContainerFile> read(Path path) throws IOException;
@@ -47,7 +47,7 @@ record StaticConfiguration(SettingsForm form, TraefikConfigTree tree, Optional<P
         Map<String, String> labels = new HashMap<>();
         traefik.flags().forEach((name, value) -> labels.put("traefik." + asWritten(name, traefik.words()), value));
         return new StaticConfiguration(
-                flagged || labels.isEmpty() ? SettingsForm.FLAGS : SettingsForm.ENVIRONMENT,
+                flagged || labels.isEmpty() ? StaticConfigFormat.FLAGS : StaticConfigFormat.ENVIRONMENT,
                 LabelAdapter.tree(labels),
                 Optional.empty(),
                 false);
@@ -76,7 +76,7 @@ record StaticConfiguration(SettingsForm form, TraefikConfigTree tree, Optional<P
         boolean toml = path.toString().toLowerCase(Locale.ROOT).endsWith(".toml");
         try {
             return new StaticConfiguration(
-                    toml ? SettingsForm.TOML : SettingsForm.YAML,
+                    toml ? StaticConfigFormat.TOML : StaticConfigFormat.YAML,
                     toml ? FileAdapter.toml(file.text()) : FileAdapter.yaml(file.text()),
                     Optional.of(path),
                     file.changed().isAfter(traefik.started()));

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.docker.TraefikLaunch;
+import org.bolabaden.outrider.fleet.docker.TraefikStaticSources;
 
 /** A running container, as {@code docker inspect} describes it. */
 record TraefikContainer(JsonNode inspected) {
@@ -48,12 +48,13 @@ record TraefikContainer(JsonNode inspected) {
     /** Returns true if its image, its program or its flags are Traefik's. */
     boolean isTraefik() {
         return words().stream().limit(2).anyMatch(word -> word.matches("(.*/)?traefik"))
-                || TraefikLaunch.of(image(), words(), environment(), Map.of()).isPresent();
+                || TraefikStaticSources.of(image(), words(), environment(), Map.of())
+                        .isPresent();
     }
 
     /** Returns Traefik's command-line flags by lower-case name, or its environment variables if it has no flags. */
     Map<String, String> flags() {
-        return TraefikLaunch.of("traefik", words(), environment(), Map.of())
+        return TraefikStaticSources.of("traefik", words(), environment(), Map.of())
                 .orElseThrow()
                 .flags();
     }

@@ -20,7 +20,7 @@ public final class TraefikRequirements {
     private final StaticConfiguration settings;
     private final Optional<TraefikVersion> version;
     private final String address;
-    private final RouteDirectory directory;
+    private final FileProviderDirectory directory;
     private final PublicEntryPoints ports;
     private final Optional<String> resolver;
 
@@ -34,7 +34,7 @@ public final class TraefikRequirements {
             TraefikContainer traefik,
             StaticConfiguration settings,
             Optional<TraefikVersion> running,
-            FleetAddresses fleet,
+            TrustedProxyAddresses fleet,
             Path spare)
             throws UnknownTraefikException {
         this.traefik = traefik;
@@ -49,7 +49,7 @@ public final class TraefikRequirements {
         if (!settings.tree().at("api").exists()) {
             lacks.settings.add(RequiredSetting.section("api"));
         }
-        directory = RouteDirectory.find(traefik, settings.tree(), spare, lacks);
+        directory = FileProviderDirectory.find(traefik, settings.tree(), spare, lacks);
         Map<String, EntryPoint> entryPoints = settings.entryPoints();
         ports = PublicEntryPoints.find(traefik, entryPoints, address, lacks);
         ports.ofHops().forEach(entryPoint -> fleet.check(entryPoint, lacks));

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.cli.change;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.Preview;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonCommand;
@@ -82,7 +82,7 @@ public final class RenderCommand extends JsonCommand {
                 allowShrink || (force && !overwrite && offline.shrunk().isPresent() && !holdsFiles(offline));
         boolean overwrites = overwrite || (force && !shrinks);
         return (shrinks ? offline : offline.believable())
-                .delivery(overwrites ? Outputs.Mode.FORCE : Outputs.Mode.NORMAL);
+                .delivery(overwrites ? OutputUpdater.Mode.FORCE : OutputUpdater.Mode.NORMAL);
     }
 
     private static boolean holdsFiles(OfflinePlan offline) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.change;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
-import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
@@ -75,7 +75,7 @@ public final class RollbackCommand extends JsonCommand {
                     .registry();
             OfflinePlan offline = OfflinePlan.of(new LoadedConfiguration(settings, pinned));
             return printer.print(ProgressMessage.during(
-                    terminal, "rendering, checking and reloading", () -> offline.delivery(Outputs.Mode.NORMAL)));
+                    terminal, "rendering, checking and reloading", () -> offline.delivery(OutputUpdater.Mode.NORMAL)));
         }
     }
 

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.http.UnixConnection;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.process.Build;
+import org.bolabaden.outrider.support.process.NativeImageDetector;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
@@ -46,7 +46,7 @@ public final class SidecarClient {
         this.settings = settings;
         // Set before Netty is first used. Otherwise a JVM warns on standard error that Netty uses sun.misc.Unsafe.
         // The native executable was built with Unsafe, and its DNS check fails if that changes.
-        if (!Build.IS_NATIVE) {
+        if (!NativeImageDetector.IS_NATIVE) {
             System.setProperty("io.netty.noUnsafe", "true");
         }
     }
@@ -249,7 +249,7 @@ public final class SidecarClient {
             throw new IOException(unreadable.getMessage() + remedy(), unreadable);
         }
         if (settings.api().tls().isEmpty()) {
-            TokenReceiver.require(connection.remote(), file, settings);
+            PlaintextTokenPolicy.require(connection.remote(), file, settings);
         }
         return token;
     }
@@ -259,6 +259,6 @@ public final class SidecarClient {
      * access or there is no socket.
      */
     private String remedy() {
-        return settings.commandSocket().flatMap(SocketRights::missing).orElse("");
+        return settings.commandSocket().flatMap(SocketPermissionHint::missing).orElse("");
     }
 }

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
 /**
@@ -54,7 +54,7 @@ public final class SidecarTls implements X509TrustManager {
 
     // Without client_ca_file no client certificate is needed, so the key is not read; it may belong to another user.
     private static KeyManager[] shown(NodeSettings settings, NodeSettings.ApiTls tls) {
-        Optional<CheckTls.Credentials> credentials =
+        Optional<HealthCheckTlsSettings.Credentials> credentials =
                 tls.clientCa().isPresent() ? settings.clientCredentials() : Optional.empty();
         return credentials.map(PemFiles::credentials).orElse(new KeyManager[0]);
     }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.demo;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.bolabaden.outrider.support.process.Build;
+import org.bolabaden.outrider.support.process.NativeImageDetector;
 
 /** How this very program is started again with other arguments: the executable, or java with the same options. */
 final class OwnCommand {
@@ -12,7 +12,7 @@ final class OwnCommand {
         ProcessHandle.Info self = ProcessHandle.current().info();
         List<String> command = new ArrayList<>();
         command.add(self.command().orElseThrow());
-        if (!Build.IS_NATIVE) {
+        if (!NativeImageDetector.IS_NATIVE) {
             List<String> given = List.of(self.arguments().orElse(new String[0]));
             int jar = given.indexOf("-jar");
             if (jar < 0) {

@@ -41,8 +41,8 @@ record RunningDemo(DemoFleet fleet, Optional<DemoRedisClient> redis, DemoProcess
                 : DemoRequests.visit(via, name);
     }
 
-    AnswerTable answers() {
-        return AnswerTable.ask(names(), nodes(), this::ask);
+    RespondingNodeTable answers() {
+        return RespondingNodeTable.ask(names(), nodes(), this::ask);
     }
 
     /** Returns where the user can look, and what to try. */

@@ -73,8 +73,8 @@ final class Tour {
     private void serveAllNames() throws MissedException {
         tell("The nodes are starting ...");
         String metric = metric("outrider_service_healthy_backends", 2, SITE);
-        AnswerTable table = wait.forValue(
-                "every node to answer", () -> Optional.of(demo.answers()).filter(AnswerTable::allServed));
+        RespondingNodeTable table = wait.forValue(
+                "every node to answer", () -> Optional.of(demo.answers()).filter(RespondingNodeTable::allServed));
         String took = seconds(demo.began(), System.nanoTime());
         out.print(table.text());
         List<String> names = demo.names();

@@ -15,13 +15,13 @@ import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.offline.DrainSourceForCommands;
 import org.bolabaden.outrider.cli.offline.HealthSource;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
-import org.bolabaden.outrider.cli.offline.SingleCheck;
+import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.cli.text.ContainerAccessText;
 import org.bolabaden.outrider.cli.text.PrimaryText;
+import org.bolabaden.outrider.cli.text.RequestPathText;
 import org.bolabaden.outrider.cli.text.RouteText;
 import org.bolabaden.outrider.cli.text.StatusTable;
-import org.bolabaden.outrider.cli.text.StepsText;
 import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -31,8 +31,8 @@ import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.health.verdicts.Thresholds;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.report.api.json.CopyDetails;
 import org.bolabaden.outrider.report.api.json.NameJson;
 import org.bolabaden.outrider.report.api.json.ServiceJson;
@@ -59,7 +59,7 @@ public final class ExplainCommand extends JsonCommand {
             steps = steps(sidecar);
             if (steps.filter(name -> name.service().isEmpty()).isPresent()) {
                 NameJson unserved = steps.get();
-                return tell(unserved, false, terminal -> StepsText.print(terminal, unserved));
+                return tell(unserved, false, terminal -> RequestPathText.print(terminal, unserved));
             }
             response = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
         } catch (SidecarClient.NotRunningException notRunning) {
@@ -80,7 +80,7 @@ public final class ExplainCommand extends JsonCommand {
         return tell(response, !service.serving().isEmpty(), terminal -> {
             StatusTable.printIsolation(terminal, cut);
             print(terminal, service);
-            visit.ifPresent(name -> StepsText.print(terminal, name));
+            visit.ifPresent(name -> RequestPathText.print(terminal, name));
         });
     }
 
@@ -99,7 +99,7 @@ public final class ExplainCommand extends JsonCommand {
         Instant now = Instant.now();
         Map<BackendId, BackendHealth> health = new HashMap<>();
         Map<BackendId, BackendVerdict> verdicts = new HashMap<>();
-        SingleCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
+        OneShotHealthCheck.check(configured, service.backends(), err).forEach((backend, result) -> {
             BackendHealth judged = BackendHealth.unverified(now).after(result, now, new Thresholds(1, 1));
             health.put(backend.id(), judged);
             verdicts.put(backend.id(), judged.verdict());
@@ -111,7 +111,7 @@ public final class ExplainCommand extends JsonCommand {
         return ServiceJson.service(
                 Objects.requireNonNull(plan.services().get(service.name())),
                 health,
-                Proxies.Served.AS_PLANNED,
+                EffectiveBackends.Served.AS_PLANNED,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

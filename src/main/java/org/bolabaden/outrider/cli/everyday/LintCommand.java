@@ -24,11 +24,11 @@ import org.bolabaden.outrider.apply.render.model.LoginFile;
 import org.bolabaden.outrider.apply.render.model.RateAdvice;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.GettingStartedHint;
 import org.bolabaden.outrider.cli.command.JsonCommand;
-import org.bolabaden.outrider.cli.command.KnownReleases;
+import org.bolabaden.outrider.cli.command.UnsafeProxyReleases;
 import org.bolabaden.outrider.cli.offline.HealthSource;
 import org.bolabaden.outrider.cli.offline.OfflinePlan;
 import org.bolabaden.outrider.cli.offline.SidecarOptions;
@@ -36,10 +36,10 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.FileKind;
 import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
+import org.bolabaden.outrider.config.registry.load.advice.IgnoredRegistryWarning;
 import org.bolabaden.outrider.config.registry.load.advice.ListenAdvice;
 import org.bolabaden.outrider.config.registry.load.advice.NodeAdvice;
 import org.bolabaden.outrider.config.registry.load.advice.SocketAdvice;
-import org.bolabaden.outrider.config.registry.load.advice.UnreadRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -151,22 +151,22 @@ public final class LintCommand extends JsonCommand {
         warn(SocketAdvice.of(settings, registry).stream().toList());
         warn(NodeAdvice.of(settings, registry));
         warn(RedisPools.warnings(registry));
-        warn(UnreadRegistry.of(settings).stream().toList());
+        warn(IgnoredRegistryWarning.of(settings).stream().toList());
         warn(LoginFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
         warn(socketWarnings(settings, haproxy));
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(PermissionAudit.lines(where, files, settings, registry));
-        warn(OpenSentinels.lines(registry));
-        warn(OpenTcpPorts.lines(settings, registry));
+        warn(PasswordlessSentinelCheck.lines(registry));
+        warn(PublicTcpPortCheck.lines(settings, registry));
         warn(SecretAdvice.lines(settings, registry));
         warn(files.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = HealthSource.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);
-        RunningTraefik traefik = RunningTraefik.asked(settings);
+        LiveRouterPlanner traefik = LiveRouterPlanner.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
         templates.stream()
@@ -245,8 +245,8 @@ public final class LintCommand extends JsonCommand {
     }
 
     /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
-    private static List<String> releaseWarnings(Optional<ActualState> haproxy, RunningTraefik traefik) {
-        KnownReleases known = KnownReleases.read();
+    private static List<String> releaseWarnings(Optional<ActualState> haproxy, LiveRouterPlanner traefik) {
+        UnsafeProxyReleases known = UnsafeProxyReleases.read();
         return Stream.of(
                         haproxy.flatMap(
                                 actual -> known.doubt("HAProxy", actual.worker().version())),

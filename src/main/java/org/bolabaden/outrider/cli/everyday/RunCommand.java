@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.sidecar.Launch;
+import org.bolabaden.outrider.sidecar.SidecarLaunchInputs;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.process.Signals;
@@ -160,7 +160,7 @@ public final class RunCommand extends BaseCommand {
             }
         };
         boolean shrinks = force || Boolean.parseBoolean(System.getenv("OUTRIDER_FORCE"));
-        Launch.run(files, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
+        SidecarLaunchInputs.run(files, settings, shrinks, signals, logLine(settings), () -> Quarkus.run(null, ended));
         return exit[0];
     }
 }

@@ -18,7 +18,7 @@ final class StatusWatch {
     private final Terminal terminal;
     private final SidecarClient client;
     private final Predicate<ServiceJson.Service> wanted;
-    private @Nullable WatchedStatus last;
+    private @Nullable StatusWatchFrame last;
 
     StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> wanted) {
         this.wanted = wanted;
@@ -40,7 +40,7 @@ final class StatusWatch {
     private List<String> frame(FullScreen.Size size) {
         String failure = "";
         try {
-            last = new WatchedStatus(
+            last = new StatusWatchFrame(
                     client.get("/api/v1/status", StatusJson.Status.class),
                     client.list("/api/v1/services", ServiceJson.Service.class).stream()
                             .filter(wanted)
@@ -49,7 +49,7 @@ final class StatusWatch {
         } catch (IOException failed) {
             failure = String.valueOf(failed.getMessage());
         }
-        WatchedStatus shown = last;
+        StatusWatchFrame shown = last;
         String why = failure;
         return shown == null
                 ? terminal.wrapped(into -> into.say(terminal.bad(why)), size.columns())

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.external;
 import java.util.List;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
-import org.bolabaden.outrider.apply.dns.update.RemovedNode;
+import org.bolabaden.outrider.apply.dns.update.RemovedNodeCleanup;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -32,7 +32,7 @@ final class DnsWithdrawCommand extends BaseCommand {
         }
         List<ZoneRecord> left;
         try (CommandVertx vertx = new CommandVertx()) {
-            left = new RemovedNode(node, this::tell)
+            left = new RemovedNodeCleanup(node, this::tell)
                     .withdraw(dns, settings.node().value(), System.getenv(), vertx.vertx());
         }
         left.forEach(record -> terminal().remark(record + " stays, because this node has no record of that name"));

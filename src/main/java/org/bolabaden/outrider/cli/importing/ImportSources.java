@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
-import org.bolabaden.outrider.support.observe.SavedText;
+import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -48,7 +48,7 @@ public record ImportSources(
         ErrorCollector mistakes = new ErrorCollector();
         for (SourceFile file : files) {
             String name = String.valueOf(file.path().getFileName());
-            String text = SavedText.ofAscii(file.bytes());
+            String text = TextFileDecoder.ofAscii(file.bytes());
             String flush = unindented(text);
             if (COMPOSE.matcher(flush).find()) {
                 read.others.add(file);
@@ -66,7 +66,7 @@ public record ImportSources(
 
     /** Returns true for a haproxy.cfg, and false for a file of Compose or Traefik that has such lines in a value. */
     static boolean isHaproxy(SourceFile file) {
-        String text = SavedText.ofAscii(file.bytes());
+        String text = TextFileDecoder.ofAscii(file.bytes());
         String flush = unindented(text);
         return HAPROXY.matcher(text).find() && !COMPOSE.matcher(flush).find() && !isTraefik(text, flush);
     }
@@ -135,7 +135,8 @@ public record ImportSources(
         ErrorCollector own = new ErrorCollector();
         try {
             if (new YamlReader(own, key -> true).read(file).isPresent()) {
-                return Optional.of(FileAdapter.yaml(SavedText.of(file.bytes()).text()));
+                return Optional.of(
+                        FileAdapter.yaml(TextFileDecoder.of(file.bytes()).text()));
             }
         } catch (YamlEngineException duplicateKey) {
             own.add(SourcePosition.startOf(file.path()), "has a key twice, expected a file that Traefik reads");

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.offline.LoadedConfiguration;
-import org.bolabaden.outrider.cli.offline.SingleCheck;
+import org.bolabaden.outrider.cli.offline.OneShotHealthCheck;
 import org.bolabaden.outrider.cli.terminal.ProgressMessage;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -49,7 +49,7 @@ public final class ProbeCommand extends JsonCommand {
         Map<Backend, ProbeResult> results = new LinkedHashMap<>(ProgressMessage.during(
                 terminal(),
                 "checking",
-                () -> SingleCheck.check(configured, backends, terminal().err())));
+                () -> OneShotHealthCheck.check(configured, backends, terminal().err())));
         results.replaceAll((backend, result) ->
                 isStandby(registry, backend, results) ? result.failing(FailureReason.STANDBY) : result);
         return tell(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.edit.AddressChange;
-import org.bolabaden.outrider.config.registry.edit.NodeLines;
+import org.bolabaden.outrider.config.registry.edit.NodeReferences;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import picocli.CommandLine.Command;
@@ -31,7 +31,7 @@ final class NodeEnterCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         Node node = new Node(new NodeName(name), Optional.of(address), List.of());
-        NodeLines lines = new NodeLines(name, node.address());
+        NodeReferences lines = new NodeReferences(name, node.address());
         RegistryEdit edit = new RegistryEdit(files());
         Node present = edit.before().nodes().get(node.name());
         if (move && present != null && present.address().isPresent()) {
@@ -40,7 +40,7 @@ final class NodeEnterCommand extends BaseCommand {
         }
         if (present == null) {
             String listing = edit.texts().entrySet().stream()
-                    .filter(file -> NodeLines.listsNodes(file.getValue()))
+                    .filter(file -> NodeReferences.listsNodes(file.getValue()))
                     .map(Map.Entry::getKey)
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.nodes;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.edit.NodeLines;
+import org.bolabaden.outrider.config.registry.edit.NodeReferences;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.running.MassRemovalGuard;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -33,7 +33,7 @@ final class NodeEraseCommand extends BaseCommand {
         if (node == null) {
             return FINE;
         }
-        NodeLines lines = new NodeLines(name, node.address());
+        NodeReferences lines = new NodeReferences(name, node.address());
         edit.change((file, text) -> lines.erasedFrom(text));
         Registry after = edit.after();
         if (after.nodes().containsKey(node.name())) {

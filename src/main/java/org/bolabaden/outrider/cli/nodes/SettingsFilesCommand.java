@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
-import org.bolabaden.outrider.config.registry.edit.NodeTranslation;
+import org.bolabaden.outrider.config.registry.edit.NodeSettingsRewriter;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +33,7 @@ abstract class SettingsFilesCommand extends BaseCommand {
 
         @Override
         public Integer call() throws IOException {
-            NodeTranslation translation = new NodeTranslation(host(source), host(directory));
+            NodeSettingsRewriter translation = new NodeSettingsRewriter(host(source), host(directory));
             try {
                 rewrite(directory.resolve("base"), translation);
                 rewrite(directory.resolve("next"), translation);
@@ -45,7 +45,7 @@ abstract class SettingsFilesCommand extends BaseCommand {
             return FINE;
         }
 
-        private static void rewrite(Path copy, NodeTranslation translation) throws IOException {
+        private static void rewrite(Path copy, NodeSettingsRewriter translation) throws IOException {
             for (Map.Entry<String, String> file :
                     SettingsFiles.read(copy).texts().entrySet()) {
                 String text = translation.of(file.getKey(), file.getValue());
@@ -55,10 +55,10 @@ abstract class SettingsFilesCommand extends BaseCommand {
             }
         }
 
-        private static NodeTranslation.Host host(Path node) throws IOException {
+        private static NodeSettingsRewriter.Host host(Path node) throws IOException {
             Properties facts = new Properties();
             facts.load(new StringReader(Files.readString(node.resolve("facts"))));
-            return new NodeTranslation.Host(
+            return new NodeSettingsRewriter.Host(
                     facts.getProperty("NODE", ""),
                     facts.getProperty("NODE_ADDRESS", ""),
                     facts.getProperty("PUBLIC_ADDRESS", ""),

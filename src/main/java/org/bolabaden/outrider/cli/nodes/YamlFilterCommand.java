@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.edit.AddressChange;
-import org.bolabaden.outrider.config.registry.edit.PublishedAddress;
-import org.bolabaden.outrider.config.registry.edit.YamlKeys;
+import org.bolabaden.outrider.config.registry.edit.DnsAddressEdit;
+import org.bolabaden.outrider.config.registry.edit.NormalizedYaml;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -45,7 +45,7 @@ abstract class YamlFilterCommand extends BaseCommand {
     static final class Keys extends YamlFilterCommand {
         @Override
         String filter(String file) {
-            return YamlKeys.of(file).stream().map(line -> line + "\n").collect(Collectors.joining());
+            return NormalizedYaml.of(file).stream().map(line -> line + "\n").collect(Collectors.joining());
         }
     }
 
@@ -70,7 +70,7 @@ abstract class YamlFilterCommand extends BaseCommand {
 
         @Override
         String filter(String file) {
-            return PublishedAddress.set(file, address);
+            return DnsAddressEdit.set(file, address);
         }
     }
 }

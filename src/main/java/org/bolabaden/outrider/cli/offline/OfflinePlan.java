@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.render.OutputStatus;
-import org.bolabaden.outrider.apply.render.Outputs;
+import org.bolabaden.outrider.apply.render.OutputUpdater;
 import org.bolabaden.outrider.apply.render.Preview;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
-import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.LastDiscovered;
+import org.bolabaden.outrider.fleet.routing.OfflineRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.sidecar.ProxyOutputs;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -35,7 +35,7 @@ public record OfflinePlan(
         LoadedConfiguration configured,
         Optional<String> shrunk,
         Function<Template, TemplateModel> models,
-        RunningTraefik traefik) {
+        LiveRouterPlanner traefik) {
     // Events of the outputs are dropped, because the command prints the state of each output instead.
     private static final EventSink QUIET = event -> {};
 
@@ -61,7 +61,7 @@ public record OfflinePlan(
                 ? Optional.empty()
                 : history.newest(settings)
                         .flatMap(last -> MassRemovalGuard.suspect(
-                                last.registry(), registry, () -> LastDiscovered.count(settings, registry)))
+                                last.registry(), registry, () -> OfflineRouting.count(settings, registry)))
                         .map(loss -> "services.yaml would lose " + loss
                                 + ", so the sidecar does not apply it; if that is intended, run 'outrider render"
                                 + " --allow-shrink', or set 'allow_shrink: true' in services.yaml");
@@ -90,7 +90,7 @@ public record OfflinePlan(
                 configured.settings(),
                 configured.registry(),
                 DrainSourceForCommands.ask(sidecar, configured.settings()));
-        RunningTraefik traefik = RunningTraefik.asked(configured.settings());
+        LiveRouterPlanner traefik = LiveRouterPlanner.asked(configured.settings());
         return new OfflinePlan(
                 configured,
                 shrunk,
@@ -104,12 +104,12 @@ public record OfflinePlan(
                 .preview(configured.settings().templates(), models);
     }
 
-    public Delivery delivery(Outputs.Mode mode) {
+    public Delivery delivery(OutputUpdater.Mode mode) {
         return new Delivery(this, ProxyOutputs.outputs(configured.settings(), QUIET, traefik), mode);
     }
 
     /** Writes the output files in rounds, for a command that runs without a sidecar. */
-    public record Delivery(OfflinePlan offline, Outputs outputs, Outputs.Mode mode) {
+    public record Delivery(OfflinePlan offline, OutputUpdater outputs, OutputUpdater.Mode mode) {
         /** Makes the first attempt to write the rendered files, and returns the state of each. */
         public List<OutputStatus> first() {
             return round(mode);
@@ -121,10 +121,10 @@ public record OfflinePlan(
          */
         public List<OutputStatus> next() {
             outputs.awaitValidation();
-            return round(Outputs.Mode.NORMAL);
+            return round(OutputUpdater.Mode.NORMAL);
         }
 
-        private List<OutputStatus> round(Outputs.Mode with) {
+        private List<OutputStatus> round(OutputUpdater.Mode with) {
             return outputs.apply(offline.configured.settings().templates(), offline.models, with);
         }
     }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.reference;
 import java.util.Map;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.support.observe.Version;
-import org.bolabaden.outrider.support.process.Build;
+import org.bolabaden.outrider.support.process.NativeImageDetector;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
@@ -20,7 +20,9 @@ public final class VersionCommand extends JsonCommand {
     }
 
     private static String runtime() {
-        return Build.IS_NATIVE ? "native" : "JVM " + Runtime.version().feature();
+        return NativeImageDetector.IS_NATIVE
+                ? "native"
+                : "JVM " + Runtime.version().feature();
     }
 
     /** Supplies the text of {@code --version}. */

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.cli.beside.FleetAddresses;
+import org.bolabaden.outrider.cli.beside.TraefikInspector;
 import org.bolabaden.outrider.cli.beside.TraefikRequirements;
-import org.bolabaden.outrider.cli.beside.TraefikSurvey;
+import org.bolabaden.outrider.cli.beside.TrustedProxyAddresses;
 import org.bolabaden.outrider.cli.command.BaseCommand;
-import org.bolabaden.outrider.cli.command.KnownReleases;
+import org.bolabaden.outrider.cli.command.UnsafeProxyReleases;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -71,11 +71,11 @@ public final class CheckTraefikCommand extends BaseCommand {
     public Integer call() throws Exception {
         // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
-        TraefikRequirements needs = new TraefikSurvey(new DockerInspection(new DockerApi(docker)))
+        TraefikRequirements needs = new TraefikInspector(new DockerInspection(new DockerApi(docker)))
                 .needs(Optional.ofNullable(container), fleet(), spare);
         List<String> warnings = new ArrayList<>(needs.warnings());
         needs.version()
-                .flatMap(version -> KnownReleases.read().doubt("Traefik", version.toString()))
+                .flatMap(version -> UnsafeProxyReleases.read().doubt("Traefik", version.toString()))
                 .ifPresent(warnings::add);
         Terminal terminal = terminal();
         if (facts) {
@@ -94,7 +94,7 @@ public final class CheckTraefikCommand extends BaseCommand {
      * Returns the nodes' addresses that Traefik must trust. They are sorted, so that every node prints the same
      * setting.
      */
-    private FleetAddresses fleet() throws ConfigurationException, IOException {
+    private TrustedProxyAddresses fleet() throws ConfigurationException, IOException {
         List<String> all = nodes.isEmpty() ? registered() : nodes;
         for (String address : all) {
             if (!HostName.isAddress(address)) {
@@ -102,7 +102,7 @@ public final class CheckTraefikCommand extends BaseCommand {
                         + "': give the addresses of all nodes by --nodes, this node's first");
             }
         }
-        return new FleetAddresses(
+        return new TrustedProxyAddresses(
                 all.getFirst(), all.stream().distinct().sorted().toList(), Optional.ofNullable(subnet));
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.importing.Import;
 import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -69,7 +69,7 @@ public final class ImportCommand extends BaseCommand {
         List<Finding> findings = files.isEmpty()
                 ? reader.ofContainers(new DockerApi(docker).containers())
                 : reader.ofFiles(sources, System.getenv(), ComposeProgram.INSTALLED);
-        terminal().print(Import.heading(sources) + ServicesText.of(findings, existing(settings)));
+        terminal().print(Import.heading(sources) + ServicesYamlWriter.of(findings, existing(settings)));
         terminal().out().flush();
         return FINE;
     }

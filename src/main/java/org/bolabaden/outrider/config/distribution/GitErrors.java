@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.process.Commands.Result;
 
 /** Turns git's output after a failure into one line that names the fault and the remedy, and has no secret. */
@@ -81,7 +81,7 @@ final class GitErrors {
                 .findFirst()
                 .or(() -> lines.stream().filter(line -> !line.isEmpty()).reduce((first, last) -> last))
                 .orElse("ended with exit code " + ended.exit());
-        return PrintableText.line(ProgramOutput.ofAny().shown(said), LONGEST);
+        return PrintableText.line(ProgramOutputRedactor.ofAny().shown(said), LONGEST);
     }
 
     private static Optional<String> remedy(Result.Ended ended) {

@@ -24,7 +24,7 @@ public record DiscoveryRules(
         List<String> names,
         List<String> harmless,
         Check.Schedule schedule,
-        Map<String, ServedHost> hosts,
+        Map<String, DiscoveredHostSettings> hosts,
         Map<String, Copies> labelled,
         CheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
@@ -43,14 +43,17 @@ public record DiscoveryRules(
             List<String> names,
             List<String> harmless,
             Check.Schedule schedule,
-            Map<String, ServedHost> hosts,
+            Map<String, DiscoveredHostSettings> hosts,
             Map<String, Copies> labelled) {
         this(names, harmless, schedule, hosts, labelled, CheckLabels.NONE);
     }
 
     /** Creates the rules as services.yaml gives them, without what labels say. */
     public DiscoveryRules(
-            List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
+            List<String> names,
+            List<String> harmless,
+            Check.Schedule schedule,
+            Map<String, DiscoveredHostSettings> hosts) {
         this(names, harmless, schedule, hosts, Map.of());
     }
 
@@ -60,8 +63,8 @@ public record DiscoveryRules(
     }
 
     /** Returns the settings for a host, or the defaults if it has none. */
-    public ServedHost of(String host) {
-        return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), ServedHost.STANDARD);
+    public DiscoveredHostSettings of(String host) {
+        return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), DiscoveredHostSettings.STANDARD);
     }
 
     /** Returns true if services.yaml has an entry for that host. A pattern is shared only then. */

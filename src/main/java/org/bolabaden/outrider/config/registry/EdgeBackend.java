@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -64,9 +64,9 @@ public final class EdgeBackend {
             Optional<HopSecret> mark) {
 
         private Map<String, String> headers() {
-            Map<String, String> headers = new LinkedHashMap<>(Hops.ofLastHop(host, terms, mark));
+            Map<String, String> headers = new LinkedHashMap<>(HopHeaders.ofLastHop(host, terms, mark));
             if (detour) {
-                headers.put(Hops.HEADER, Hops.FIRST);
+                headers.put(HopHeaders.HEADER, HopHeaders.FIRST);
             }
             return headers;
         }

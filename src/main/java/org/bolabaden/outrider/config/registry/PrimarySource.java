@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** How the primary of a service is determined. The primary is the only backend that gets sessions. */
 public sealed interface PrimarySource {
@@ -21,7 +21,7 @@ public sealed interface PrimarySource {
      * The primary is found by sending {@code ROLE} to each backend.
      *
      * @param login the credentials for the backends; empty for no login
-     * @param tls the TLS settings; {@link CheckTls#OFF} for plain TCP
+     * @param tls the TLS settings; {@link HealthCheckTlsSettings#OFF} for plain TCP
      */
-    record ByRole(Optional<Login> login, CheckTls tls) implements PrimarySource {}
+    record ByRole(Optional<Login> login, HealthCheckTlsSettings tls) implements PrimarySource {}
 }

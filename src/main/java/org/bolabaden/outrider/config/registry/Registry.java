@@ -28,7 +28,7 @@ public record Registry(
         boolean allowShrink,
         DiscoveryRules discovery,
         Forwarding forwarding,
-        Map<String, BackendEntry> entries) {
+        Map<String, FollowedBackendOverride> entries) {
     /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 

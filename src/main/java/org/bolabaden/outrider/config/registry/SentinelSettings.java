@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * The Sentinels that name the primary of a Redis service.
@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.tls.CheckTls;
  * @param sentinels their addresses; at least one
  * @param redis the credentials for the Redis servers; empty for no login
  * @param login the credentials for the Sentinels; empty for no login
- * @param redisTls the TLS settings for the Redis servers; {@link CheckTls#OFF} for plain TCP
+ * @param redisTls the TLS settings for the Redis servers; {@link HealthCheckTlsSettings#OFF} for plain TCP
  * @param sentinelTls the TLS settings for the Sentinels
  * @param isolation how long the current primary is kept while no majority of the Sentinels answers; empty for no limit
  */
@@ -23,8 +23,8 @@ public record SentinelSettings(
         List<Endpoint> sentinels,
         Optional<Login> redis,
         Optional<Login> login,
-        CheckTls redisTls,
-        CheckTls sentinelTls,
+        HealthCheckTlsSettings redisTls,
+        HealthCheckTlsSettings sentinelTls,
         Optional<Duration> isolation) {
     public SentinelSettings {
         // The characters that Sentinel itself allows in a master's name.

@@ -145,7 +145,7 @@ public record Service(
             Section section,
             Balance balance,
             List<Backend> backends,
-            BackendEntry entry,
+            FollowedBackendOverride entry,
             Optional<Boolean> standbys) {
         return new Service(
                 name,

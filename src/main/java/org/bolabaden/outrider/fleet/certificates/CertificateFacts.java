@@ -10,7 +10,12 @@ import java.util.regex.Pattern;
  * @param issuers how many certificates follow it in its chain
  */
 public record CertificateFacts(
-        NameSet names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin, int issuers) {
+        CertificateDomains names,
+        Instant notBefore,
+        Instant notAfter,
+        String fingerprint,
+        CertificateOrigin origin,
+        int issuers) {
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
     public CertificateFacts {
@@ -21,7 +26,11 @@ public record CertificateFacts(
 
     /** Creates the facts of a certificate that has no issuers in its chain. */
     public CertificateFacts(
-            NameSet names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
+            CertificateDomains names,
+            Instant notBefore,
+            Instant notAfter,
+            String fingerprint,
+            CertificateOrigin origin) {
         this(names, notBefore, notAfter, fingerprint, origin, 0);
     }
 

@@ -60,7 +60,7 @@ public final class CertificateReportJson {
                             CertificateOrigin.Method.values(),
                             json.path("origin").asText())
                     .map(method -> new CertificateFacts(
-                            new NameSet(json.path("names")
+                            new CertificateDomains(json.path("names")
                                     .valueStream()
                                     .map(JsonNode::asText)
                                     .toList()),

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.fleet.discovery.RequestRouters.Candidate;
+import org.bolabaden.outrider.fleet.discovery.RequestRouterMatcher.Candidate;
 import org.bolabaden.outrider.fleet.discovery.services.PriorityScale;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 

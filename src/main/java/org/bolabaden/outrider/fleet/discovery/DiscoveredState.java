@@ -15,23 +15,23 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.HopAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopEvents;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.EdgeCheckPace;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.discovery.services.EdgeCheckRateLimit;
 import org.bolabaden.outrider.fleet.discovery.services.RefusedClaims;
 import org.bolabaden.outrider.fleet.discovery.services.RouteEvents;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -51,8 +51,8 @@ public record DiscoveredState(
         HopChoices choices,
         SharedServices shared,
         Configuration running,
-        List<WatchedBackend> copies,
-        List<WatchedBackend> watched,
+        List<DiscoveredBackend> copies,
+        List<DiscoveredBackend> watched,
         Map<ServiceName, Duration> paces) {
 
     /**
@@ -68,7 +68,7 @@ public record DiscoveredState(
             Optional<DiscoveredState> before,
             Instant now) {
         Configuration running = running(files, shared.registry(), before, now);
-        List<WatchedBackend> copies = WatchedBackend.all(shared, known.containers());
+        List<DiscoveredBackend> copies = DiscoveredBackend.all(shared, known.containers());
         return new DiscoveredState(
                 files,
                 known,
@@ -76,8 +76,8 @@ public record DiscoveredState(
                 shared,
                 running,
                 copies,
-                copies.stream().filter(WatchedBackend::hasDefaultCheck).toList(),
-                EdgeCheckPace.of(shared.routes(), files.registry().discovery(), choices.self())
+                copies.stream().filter(DiscoveredBackend::hasDefaultCheck).toList(),
+                EdgeCheckRateLimit.of(shared.routes(), files.registry().discovery(), choices.self())
                         .least());
     }
 
@@ -96,7 +96,7 @@ public record DiscoveredState(
     public static DiscoveredState ofFiles(Configuration files) {
         return of(
                 files,
-                new SharedServices.Input(Map.of(), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
+                new SharedServices.Input(Map.of(), Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
                 HopChoices.of(files.settings(), files.registry(), Map.of(), KnownHops.NOTHING),
                 new SharedServices(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),
@@ -119,7 +119,7 @@ public record DiscoveredState(
 
     /** Returns the names whose visitors reach different containers depending on the node. */
     public Stream<Cause> causes(Instant now) {
-        return new OwnerCauses(self(), this, now).all();
+        return new OwnerMismatchCauses(self(), this, now).all();
     }
 
     /**
@@ -128,7 +128,7 @@ public record DiscoveredState(
      * @param home the routers of this node that are not shared
      */
     public Optional<RequestDestination> taker(List<LocalOnlyRouter> home, String asked) {
-        return new RequestRouters(this, home, ExplainedRequest.of(asked)).taker();
+        return new RequestRouterMatcher(this, home, ExplainedRequest.of(asked)).taker();
     }
 
     NodeName self() {
@@ -160,7 +160,10 @@ public record DiscoveredState(
      * @param faults further lines of advice
      */
     public DiscoveryStatus status(
-            List<LocalOnlyRouter> home, Optional<String> fault, Optional<EdgeAdvice> edge, List<String> faults) {
+            List<LocalOnlyRouter> home,
+            Optional<String> fault,
+            Optional<TraefikForwardingAdvice> edge,
+            List<String> faults) {
         HopAdvice hops = new HopAdvice(choices);
         Map<NodeName, Integer> offered = new TreeMap<>();
         choices.offers()
@@ -169,7 +172,9 @@ public record DiscoveredState(
                         .count()));
         List<String> refused = choices.nodes().peers().isEmpty()
                 ? List.of()
-                : new PeerEdges(files.settings(), files.registry(), known.hops().resolved()).refusals(known.offers());
+                : new PeerEdgeAddressCheck(
+                                files.settings(), files.registry(), known.hops().resolved())
+                        .refusals(known.offers());
         return new DiscoveryStatus(
                 true,
                 Stream.of(

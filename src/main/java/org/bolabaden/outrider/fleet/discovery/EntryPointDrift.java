@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.EntryPointSummary;
 import org.bolabaden.outrider.fleet.discovery.offers.EntryPointSummary.Port;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.observe.NameList;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /**
  * Finds the ports at which the nodes' entry points differ. Pure.
@@ -32,7 +32,7 @@ record EntryPointDrift(SortedMap<String, EntryPointSummary> nodes) {
         SortedMap<String, EntryPointSummary> living = new TreeMap<>();
         known.offers()
                 .forEach((node, offers) -> offers.facts()
-                        .map(EdgeFacts::summary)
+                        .map(TraefikEdgeSettings::summary)
                         .filter(summary ->
                                 !summary.ports().isEmpty() && !known.nodes().isDead(node))
                         .ifPresent(summary -> living.put(node.value(), summary)));
@@ -82,7 +82,7 @@ record EntryPointDrift(SortedMap<String, EntryPointSummary> nodes) {
                 .flatMap(summary -> summary.at(port).stream())
                 .findFirst()
                 .filter(_ -> !lacking.isEmpty())
-                .map(one -> "the entry point " + one.name() + " is missing on " + NameList.of(lacking));
+                .map(one -> "the entry point " + one.name() + " is missing on " + NameListFormatter.of(lacking));
     }
 
     /** Says what each group of nodes has; empty if all nodes with that port agree in the aspect. */
@@ -100,7 +100,7 @@ record EntryPointDrift(SortedMap<String, EntryPointSummary> nodes) {
                 .ifPresent(one -> groups.computeIfAbsent(words.apply(one), _ -> new ArrayList<>())
                         .add(node)));
         return Optional.of(groups.entrySet().stream()
-                .map(group -> NameList.of(group.getValue())
+                .map(group -> NameListFormatter.of(group.getValue())
                         + (group.getValue().size() == 1 ? " has " : " have ")
                         + group.getKey())
                 .collect(Collectors.joining("; ")));

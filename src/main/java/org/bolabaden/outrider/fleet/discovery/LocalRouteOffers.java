@@ -11,20 +11,20 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.offers.HostPatternRouters;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
-import org.bolabaden.outrider.fleet.discovery.offers.MissedRoutes;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
-import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
-import org.bolabaden.outrider.fleet.discovery.own.OfferRules;
+import org.bolabaden.outrider.fleet.discovery.offers.RoutesInGracePeriod;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.EdgeSettingsReader;
+import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.own.OwnEdgeFacts;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 public final class LocalRouteOffers {
 
     private final HopSecret mark;
-    private final MissedRoutes missed;
+    private final RoutesInGracePeriod missed;
     private final Optional<Judgement> last;
     private final Optional<NodeOffers> offers;
 
@@ -42,7 +42,7 @@ public final class LocalRouteOffers {
             TraefikPollResult reading,
             Configuration files,
             Map<String, List<InetAddress>> resolved,
-            OfferRules.Judged judged) {
+            RouterSharingRules.Judged judged) {
 
         boolean isBy(Configuration otherFiles, Map<String, List<InetAddress>> otherResolved) {
             return Objects.equals(files, otherFiles) && resolved.equals(otherResolved);
@@ -55,7 +55,7 @@ public final class LocalRouteOffers {
     }
 
     private LocalRouteOffers(
-            HopSecret mark, MissedRoutes missed, Optional<Judgement> last, Optional<NodeOffers> offers) {
+            HopSecret mark, RoutesInGracePeriod missed, Optional<Judgement> last, Optional<NodeOffers> offers) {
         this.mark = mark;
         this.missed = missed;
         this.last = last;
@@ -69,7 +69,7 @@ public final class LocalRouteOffers {
      */
     public static LocalRouteOffers restored(Optional<NodeOffers> known, HopSecret newMark) {
         return new LocalRouteOffers(
-                known.flatMap(NodeOffers::mark).orElse(newMark), MissedRoutes.NONE, Optional.empty(), known);
+                known.flatMap(NodeOffers::mark).orElse(newMark), RoutesInGracePeriod.NONE, Optional.empty(), known);
     }
 
     /**
@@ -82,8 +82,8 @@ public final class LocalRouteOffers {
             Optional<TraefikPollResult> traefik,
             Configuration files,
             Map<String, List<InetAddress>> resolved,
-            Links links,
-            StoppedClaims stopped) {
+            NodeLinkReport links,
+            StoppedClaimRetention stopped) {
         return traefik.filter(reading -> isNew(reading, files, resolved))
                 .map(reading -> judge(reading, files, resolved, links, stopped))
                 .orElse(this)
@@ -99,23 +99,26 @@ public final class LocalRouteOffers {
             TraefikPollResult reading,
             Configuration files,
             Map<String, List<InetAddress>> resolved,
-            Links links,
-            StoppedClaims stopped) {
+            NodeLinkReport links,
+            StoppedClaimRetention stopped) {
         NodeSettings settings = files.settings();
         Registry registry = files.registry();
         TraefikConfig traefik = reading.config();
-        NodeEdge edge = NodeEdge.find(reading.edge(), settings.traefik(), traefik.entryPoints());
-        OfferRules rules = new OfferRules(
+        NodePublicEntryPoints edge =
+                NodePublicEntryPoints.find(reading.edge(), settings.traefik(), traefik.entryPoints());
+        RouterSharingRules rules = new RouterSharingRules(
                 registry.nameOf(settings.node()), registry.discovery(), NodeAddresses.of(settings, registry, resolved));
-        OfferRules.Judged judged = last.filter(known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
+        RouterSharingRules.Judged judged = last.filter(
+                        known -> known.isBy(files, resolved) && known.isOfTheSameAs(reading))
                 .map(Judgement::judged)
                 .orElseGet(() -> rules.judge(traefik, reading.version(), edge, stopped.now()));
         Set<String> providers =
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
-        MissedRoutes.Read seen = missed.after(routes(), judged.offered(), providers, stopped);
+        RoutesInGracePeriod.Read seen = missed.after(routes(), judged.offered(), providers, stopped);
         // A router that still exists and is no longer shared must get no request from another node.
         Set<String> local = judged.kept();
-        EdgeFacts facts = OwnEdgeFacts.of(settings, traefik, reading.version(), edge, rules, judged.wide());
+        TraefikEdgeSettings facts =
+                EdgeSettingsReader.of(settings, traefik, reading.version(), edge, rules, judged.wide());
         Optional<NodeOffers> next = Optional.of(new NodeOffers(
                 edge.url(),
                 edge.plainUrl(),
@@ -126,7 +129,7 @@ public final class LocalRouteOffers {
                 List.copyOf(judged.closed()),
                 judged.home().stream()
                         .flatMap(one -> one.forPeers().stream())
-                        .filter(OfferLimits::canBe)
+                        .filter(OfferValidator::canBe)
                         .toList(),
                 reading.advice().edge().readTimeout(),
                 Optional.of(facts.with(links).with(mark).with(judged.patterns()))));
@@ -143,8 +146,8 @@ public final class LocalRouteOffers {
         if (last.isEmpty() || offers.isEmpty()) {
             return this;
         }
-        OfferRules.Judged judged = last.get().judged();
-        PatternFacts wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
+        RouterSharingRules.Judged judged = last.get().judged();
+        HostPatternRouters wanted = asked.isEmpty() ? judged.patterns() : judged.patternsBeside(asked);
         return wanted.equals(offers.get().patterns())
                 ? this
                 : new LocalRouteOffers(mark, missed, last, offers.map(said -> said.with(wanted)));
@@ -157,7 +160,7 @@ public final class LocalRouteOffers {
                 : new LocalRouteOffers(mark, missed, last, offers.map(said -> said.withRoutes(routes)));
     }
 
-    private LocalRouteOffers with(Links links) {
+    private LocalRouteOffers with(NodeLinkReport links) {
         if (offers.map(NodeOffers::links).orElse(links).equals(links)) {
             return this;
         }
@@ -174,7 +177,7 @@ public final class LocalRouteOffers {
         return offers.map(NodeOffers::routes).orElse(List.of());
     }
 
-    public MissedRoutes missed() {
+    public RoutesInGracePeriod missed() {
         return missed;
     }
 

@@ -16,22 +16,22 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.LocalOnlyRules;
-import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
+import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.discovery.own.PassthroughSharingRules;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relays;
-import org.bolabaden.outrider.fleet.discovery.services.TcpNames;
+import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -47,20 +47,20 @@ public final class PassthroughNames {
      *
      * @param resolved the addresses of the nodes that are given by name
      */
-    public static OwnNames own(
+    public static LocalSniClaims own(
             TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
         Registry registry = files.registry();
         NodeSettings settings = files.settings();
         PassthroughSharingRules policy = new PassthroughSharingRules(
                 new LocalOnlyRules(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
-                new NameOwners(registry, NodeStates.ALL_ALIVE),
+                new NameOwners(registry, DeadAndRenamedNodes.ALL_ALIVE),
                 NodeAddresses.of(settings, registry, resolved),
                 LinkTestRouters.canBeWritten(settings.templates()));
-        Optional<String> visitors = NodeEdge.find(
+        Optional<String> visitors = NodePublicEntryPoints.find(
                         traefik.edge(), settings.traefik(), traefik.config().entryPoints())
                 .names()
                 .secure();
-        return new OwnNames(traefik.config(), traefik.version(), visitors, policy);
+        return new LocalSniClaims(traefik.config(), traefik.version(), visitors, policy);
     }
 
     /** Describes the other nodes, as far as passing connections through needs it. */
@@ -79,7 +79,7 @@ public final class PassthroughNames {
                         !fleet.known().through().isEmpty()))
                 .orElse(Relays.NONE);
         peers.remove(fleet.self());
-        NameOwners owners = new NameOwners(files.registry(), NodeStates.ALL_ALIVE);
+        NameOwners owners = new NameOwners(files.registry(), DeadAndRenamedNodes.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
         fleet.offers()
                 .forEach((node, nodeOffers) -> refused.put(
@@ -120,16 +120,18 @@ public final class PassthroughNames {
                 nodeOffers.passed(),
                 httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
                 nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
-                nodeOffers.facts().filter(EdgeFacts::quiet).isPresent());
+                nodeOffers.facts().filter(TraefikEdgeSettings::quiet).isPresent());
     }
 
     /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
     private static Stream<String> httpsHosts(NodeOffers nodeOffers) {
         return Stream.concat(
                         nodeOffers.routes().stream()
-                                .filter(TcpNames::servesHttps)
+                                .filter(TcpRouterHosts::servesHttps)
                                 .map(OfferedRoute::host),
-                        nodeOffers.home().stream().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::host))
+                        nodeOffers.home().stream()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(NodeOffers.HomeRouter::host))
                 .map(ClaimedHost::text);
     }
 

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -51,8 +51,8 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
         }
         return offers.values().stream()
                 .flatMap(node -> node.passed().claims().stream())
-                .filter(claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
-                        && claim.standing() != NameClaim.Standing.OWN
+                .filter(claim -> claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE
+                        && claim.standing() != SniClaim.Standing.OWN
                         && claim.name().port() == SniName.VISITORS)
                 .map(claim -> claim.name().host())
                 .filter(host -> !own.closed().contains(host))

@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.NodeEdge;
-import org.bolabaden.outrider.fleet.traefik.UserFile;
+import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
+import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
 /**
@@ -26,8 +26,8 @@ public record TraefikPollResult(
         TraefikConfig config,
         Optional<TraefikVersion> version,
         URI edge,
-        EdgeAdvice advice,
-        List<UserFile> files) {
+        TraefikForwardingAdvice advice,
+        List<UserDynamicFile> files) {
 
     /**
      * Completes a reading with the advice on Traefik's settings.
@@ -41,10 +41,10 @@ public record TraefikPollResult(
             URI edge,
             NodeSettings settings,
             BooleanSupplier tlsChallenge) {
-        EntryPoints names =
-                NodeEdge.find(edge, settings.traefik(), config.entryPoints()).names();
+        EntryPoints names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
+                .names();
         EdgeSettings found = EdgeSettings.read(config, names);
-        EdgeAdvice advice = new EdgeAdvice(
+        TraefikForwardingAdvice advice = new TraefikForwardingAdvice(
                 found,
                 !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
                 names.certified() || settings.traefik().certificateResolver().isPresent());
@@ -52,7 +52,7 @@ public record TraefikPollResult(
     }
 
     /** Returns the reading with the user's files. */
-    public TraefikPollResult with(List<UserFile> read) {
+    public TraefikPollResult with(List<UserDynamicFile> read) {
         return new TraefikPollResult(number, config, version, edge, advice, read);
     }
 }

@@ -40,7 +40,7 @@ final class ContainerChanges {
         static Running of(JsonNode listed) {
             return new Running(
                     listed.path("Id").asText(),
-                    RunningContainers.container(listed),
+                    ContainerListParser.container(listed),
                     listed.at("/NetworkSettings/Networks")
                             .valueStream()
                             .map(network -> network.path("IPAddress").asText())
@@ -99,7 +99,7 @@ final class ContainerChanges {
         Map<String, Exit> told = Map.copyOf(unlistedExits);
         unlistedExits.clear();
         for (JsonNode listed : list) {
-            String name = RunningContainers.name(listed);
+            String name = ContainerListParser.name(listed);
             Exit exit = told.get(name);
             if (exit != null
                     && now.isBefore(exit.at().plus(LAG))
@@ -118,9 +118,9 @@ final class ContainerChanges {
         running = new HashMap<>();
         list.valueStream()
                 .filter(ContainerState::isRunning)
-                .forEach(one -> running.put(RunningContainers.name(one), Running.of(one)));
+                .forEach(one -> running.put(ContainerListParser.name(one), Running.of(one)));
         stoppedOnPurpose.retainAll(
-                list.valueStream().map(RunningContainers::name).collect(Collectors.toSet()));
+                list.valueStream().map(ContainerListParser::name).collect(Collectors.toSet()));
         List.copyOf(changes.keySet()).forEach(name -> update(name, now));
         running.forEach((name, one) -> {
             Running was = before.get(name);

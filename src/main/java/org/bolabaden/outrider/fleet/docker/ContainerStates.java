@@ -33,7 +33,7 @@ public record ContainerStates(
         List<Asker> askers,
         Set<String> ofOneOffs,
         List<ContainerChange> changes,
-        ContainerNews news) {
+        ContainerLifecycleInfo news) {
 
     /**
      * One container, and what its labels ask for.
@@ -75,7 +75,7 @@ public record ContainerStates(
         Set<String> ofOneOffs = new HashSet<>();
         List<Asker> askers = new ArrayList<>();
         for (JsonNode listed : list) {
-            Container container = RunningContainers.container(listed);
+            Container container = ContainerListParser.container(listed);
             if (container.isOneOff()) {
                 OutriderLabels.requests(container).forEach(ofOneOffs::add);
             } else if (!listed.path("State").asText().equals("removing")) {
@@ -85,14 +85,14 @@ public record ContainerStates(
                 askers.getLast().requests().forEach(request -> states.merge(request, state, deciding));
             }
         }
-        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerNews.NONE);
+        return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerLifecycleInfo.NONE);
     }
 
     ContainerStates with(List<ContainerChange> present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, present, news);
     }
 
-    ContainerStates with(ContainerNews present) {
+    ContainerStates with(ContainerLifecycleInfo present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, changes, present);
     }
 

@@ -42,7 +42,7 @@ public record DeclaredRouter(Container container, Protocol protocol, String name
             return translated(value)
                     .map(rule -> new DeclaredRouter(container, Protocol.HTTP, routerName(container), rule, label));
         }
-        return (value.indexOf('(') < 0 ? Optional.of(label) : LabelKeys.known(label))
+        return (value.indexOf('(') < 0 ? Optional.of(label) : LabelSpellChecker.known(label))
                 .map(RULE::matcher)
                 .filter(Matcher::matches)
                 .map(key -> new DeclaredRouter(

@@ -56,7 +56,7 @@ public record DockerApi(Path socket) {
     }
 
     List<Container> containers(String version) throws IOException {
-        return RunningContainers.read(list(version));
+        return ContainerListParser.read(list(version));
     }
 
     /**
@@ -100,7 +100,7 @@ public record DockerApi(Path socket) {
         try (HttpExchange answer = ask(version + "/containers/json" + query, TIMEOUT_MILLIS)) {
             JsonNode list = JsonTrees.parse(whole(answer));
             return answer.header("Libpod-Api-Version").isPresent()
-                    ? PodmanList.completed(list, () -> namespaces(version))
+                    ? PodmanListAdapter.completed(list, () -> namespaces(version))
                     : list;
         } catch (JsonProcessingException other) {
             throw new IOException(socket + " does not return JSON, so it is not Docker's API", other);

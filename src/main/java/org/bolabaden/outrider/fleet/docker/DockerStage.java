@@ -48,14 +48,15 @@ public final class DockerStage implements Stage {
     private final ContainerChanges changes = new ContainerChanges();
     private final ExitDetails exits = new ExitDetails();
     private final GracefulUpdates updates = new GracefulUpdates();
-    private final RemovedCrashes crashes = new RemovedCrashes();
+    private final AutoRemovedCrashes crashes = new AutoRemovedCrashes();
     private final VanishedContainers vanishing = new VanishedContainers();
-    private final ContainerTroubles troubles = new ContainerTroubles();
+    private final PauseAndCrashDetector troubles = new PauseAndCrashDetector();
     private Map<String, String> vanished = Map.of();
     private Set<String> troubled = Set.of();
     private Map<String, ContainerState> removed = Map.of();
     private List<Container> running = List.of();
-    private ContainerStates states = new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerNews.NONE);
+    private ContainerStates states =
+            new ContainerStates(Map.of(), List.of(), Set.of(), List.of(), ContainerLifecycleInfo.NONE);
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
@@ -135,7 +136,7 @@ public final class DockerStage implements Stage {
         Instant now = clock.instant();
         JsonNode all = api.listAll(version);
         changes.correct(all, now);
-        running = RunningContainers.read(all);
+        running = ContainerListParser.read(all);
         changes.listed(all, now);
         exits.follow(all, id -> api.state(version, id));
         states = ContainerStates.read(all, exits::of, changes::wasStopped);
@@ -201,10 +202,10 @@ public final class DockerStage implements Stage {
         return nanos == 0 ? Instant.MAX : Instant.EPOCH.plusNanos(nanos);
     }
 
-    private ContainerNews news() {
+    private ContainerLifecycleInfo news() {
         Set<String> entries = new HashSet<>(updates.entries());
         entries.addAll(troubled);
-        return new ContainerNews(entries, removed, vanished, OutriderLabels.checks(running.stream()));
+        return new ContainerLifecycleInfo(entries, removed, vanished, OutriderLabels.checks(running.stream()));
     }
 
     private void take() {

@@ -87,7 +87,7 @@ final class GracefulUpdates {
         }
         List<Container> created = list.valueStream()
                 .filter(one -> one.path("State").asText().equals("created"))
-                .map(RunningContainers::container)
+                .map(ContainerListParser::container)
                 .toList();
         for (String name : List.copyOf(byContainer.keySet())) {
             byContainer.computeIfPresent(

@@ -62,7 +62,7 @@ public record NodeContainers(
                                     : "a label that Outrider cannot use",
                             label + " of " + container + " on " + node + ": " + reason,
                             toPublish.isPresent()
-                                    ? "Write " + PortsLine.suggested(address, toPublish.getAsInt())
+                                    ? "Write " + ComposePortsLine.suggested(address, toPublish.getAsInt())
                                             + " into its Compose file, and run 'docker compose up -d'. Docker publishes"
                                             + " no ports of a container whose networks are all internal."
                                     : "Correct the label or the published port, and recreate the container.",
@@ -96,8 +96,8 @@ public record NodeContainers(
         return new NodeContainers(offers, home, routers, running, Optional.of(all));
     }
 
-    public ContainerNews news() {
-        return states.map(ContainerStates::news).orElse(ContainerNews.NONE);
+    public ContainerLifecycleInfo news() {
+        return states.map(ContainerStates::news).orElse(ContainerLifecycleInfo.NONE);
     }
 
     /** Returns the offers, but for those of other projects at a site that its holder's project offers too. Peers could not tell them apart. */

@@ -19,7 +19,7 @@ public record UnreadyContainer(Container container, boolean starting) {
     }
 
     static Optional<UnreadyContainer> of(JsonNode one) {
-        Container container = RunningContainers.container(one);
+        Container container = ContainerListParser.container(one);
         boolean starting = container.health() == Container.Health.STARTING;
         return starting || container.health() == Container.Health.UNHEALTHY
                 ? Optional.of(new UnreadyContainer(container, starting))

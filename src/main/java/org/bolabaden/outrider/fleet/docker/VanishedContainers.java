@@ -28,7 +28,7 @@ final class VanishedContainers {
 
     /** Takes Docker's list of all containers, and returns the name of each vanished one by what its labels asked for. */
     Map<String, String> listed(JsonNode list, List<Container> running, Instant now) {
-        Set<List<String>> existing = roles(list.valueStream().map(RunningContainers::container));
+        Set<List<String>> existing = roles(list.valueStream().map(ContainerListParser::container));
         Set<List<String>> active = roles(running.stream());
         ran.stream().filter(one -> !active.contains(role(one))).forEach(one -> stopped.put(one, now));
         ran = running.stream()
@@ -51,7 +51,7 @@ final class VanishedContainers {
         return list.valueStream()
                 .filter(one -> ContainerState.isRunning(one)
                         || one.path("State").asText().equals("created"))
-                .map(RunningContainers::container)
+                .map(ContainerListParser::container)
                 .filter(one -> !one.isOneOff())
                 .flatMap(one -> one.label(PROJECT).stream())
                 .collect(Collectors.toSet());

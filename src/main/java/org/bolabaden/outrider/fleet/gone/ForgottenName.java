@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * reach a node that was away. A note covers one outage: the first node that sees the name back marks it as over, and that mark spreads
  * in the same manner. No two clocks are compared.
  *
- * @param id the name's {@link OfferedName#id}
+ * @param id the name's {@link StoredClaimKey#id}
  * @param at when the command was typed, which tells the notes of two outages apart
  */
 public record ForgottenName(NodeName node, String id, Instant at, boolean over) {

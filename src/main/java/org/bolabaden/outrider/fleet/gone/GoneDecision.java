@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param served the services that a running container serves
  * @param own the offers of this node, gone or not
  */
-public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> served, List<FleetCopy> own) {
+public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> served, List<RoutedClaim> own) {
 
     private static final int LONGEST_NAME = 253;
 
@@ -39,7 +39,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
      */
     public record Input(
             NodeName self,
-            List<FleetCopy> offered,
+            List<RoutedClaim> offered,
             Map<NodeName, Instant> dead,
             Set<NodeName> unanswered,
             BiPredicate<NodeName, String> forbidden,
@@ -54,9 +54,9 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
      * @param before the names that were gone at the last decision
      */
     public static GoneDecision of(Input fleet, GoneLedger ledger, GoneNames before, Instant now) {
-        Map<String, FleetCopy> offers = fleet.offered().stream()
+        Map<String, RoutedClaim> offers = fleet.offered().stream()
                 .collect(Collectors.toMap(
-                        FleetCopy::copy,
+                        RoutedClaim::copy,
                         copy -> copy,
                         (one, other) -> one.claim().runs() ? one : other));
         Map<String, Lost> lost = lost(fleet, offers, ledger, now);
@@ -68,7 +68,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         fleet.offered()
                 .forEach(copy -> copy.service()
                         .ifPresent(service -> ofTwins.putIfAbsent(copy.claim().id(), service)));
-        List<FleetCopy> serving = offers.values().stream()
+        List<RoutedClaim> serving = offers.values().stream()
                 .filter(copy -> copy.claim().runs() && !copy.refused() && !lost.containsKey(copy.copy()))
                 .toList();
         ServedCopies served = ServedCopies.of(serving);
@@ -91,7 +91,8 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
                         .toList());
     }
 
-    private static Map<String, Lost> lost(Input fleet, Map<String, FleetCopy> offers, GoneLedger ledger, Instant now) {
+    private static Map<String, Lost> lost(
+            Input fleet, Map<String, RoutedClaim> offers, GoneLedger ledger, Instant now) {
         Map<String, Lost> lost = new HashMap<>();
         BiConsumer<NodeName, MissingName> add = (node, missing) -> {
             String copy = GoneName.copyOf(node, missing.name().id());
@@ -101,25 +102,27 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
             }
         };
         offers.values().stream()
-                .map(FleetCopy::claim)
+                .map(RoutedClaim::claim)
                 .forEach(claim -> untold(claim, fleet.dead()).ifPresent(missing -> add.accept(claim.node(), missing)));
         ledger.missing().forEach((node, names) -> names.forEach(missing -> add.accept(node, missing)));
         return lost;
     }
 
     /** A name of which Docker cannot tell ends with its service, even if its node is out of reach. */
-    private static boolean hasLapsed(MissingName missing, Optional<FleetCopy> offer, boolean dead, Instant now) {
+    private static boolean hasLapsed(MissingName missing, Optional<RoutedClaim> offer, boolean dead, Instant now) {
         boolean inService = offer.filter(
                         copy -> copy.claim().runs() ? !dead : copy.claim().source() == Claim.Source.OUTRIDER)
                 .isPresent();
-        return missing.absence() == AbsenceReason.UNKNOWN && StoppedClaims.isOver(missing.since(), now) && !inService;
+        return missing.absence() == AbsenceReason.UNKNOWN
+                && StoppedClaimRetention.isOver(missing.since(), now)
+                && !inService;
     }
 
     /** Returns the absence of a name about which its node says nothing, because it is dead or runs an earlier release. */
     private static Optional<MissingName> untold(Claim offer, Map<NodeName, Instant> dead) {
         if (offer.gone().isPresent()) {
             return Optional.of(new MissingName(
-                    OfferedName.of(offer),
+                    StoredClaimKey.of(offer),
                     AbsenceReason.UNKNOWN,
                     offer.gone().get(),
                     "its container is gone, and its node reports no reason",
@@ -127,20 +130,20 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
         }
         String why = offer.node() + " is dead: neither its Outrider nor its proxy answers";
         return Optional.ofNullable(dead.get(offer.node()))
-                .map(alive -> new MissingName(OfferedName.of(offer), AbsenceReason.NODE_DEAD, alive, why, ""));
+                .map(alive -> new MissingName(StoredClaimKey.of(offer), AbsenceReason.NODE_DEAD, alive, why, ""));
     }
 
     private static GoneName judged(
             Input fleet,
             Lost lost,
-            Optional<FleetCopy> offer,
+            Optional<RoutedClaim> offer,
             ServedCopies served,
             Map<String, ServiceName> ofTwins,
             boolean forgotten) {
-        OfferedName name = lost.missing().name();
+        StoredClaimKey name = lost.missing().name();
         Optional<ServiceName> own =
-                offer.flatMap(FleetCopy::service).or(() -> Optional.ofNullable(ofTwins.get(name.id())));
-        boolean replaced = offer.filter(FleetCopy::refused).isPresent()
+                offer.flatMap(RoutedClaim::service).or(() -> Optional.ofNullable(ofTwins.get(name.id())));
+        boolean replaced = offer.filter(RoutedClaim::refused).isPresent()
                 || (name.hasHost() && fleet.forbidden().test(lost.node(), name.host()))
                 || served.replace(name, offer)
                 || own.filter(served.services()::contains).isPresent();
@@ -157,7 +160,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
     }
 
     /** Returns the names that the service of a copy would have, the preferred one first. */
-    private static Stream<ServiceName> names(OfferedName name, Optional<FleetCopy> offer) {
+    private static Stream<ServiceName> names(StoredClaimKey name, Optional<RoutedClaim> offer) {
         ServiceName host = named(name.host());
         return switch (name.kind()) {
             case PASSED -> name.sniName().serviceNames().stream();
@@ -165,7 +168,7 @@ public record GoneDecision(GoneLedger ledger, GoneNames names, Set<ServiceName> 
             case ROUTE -> {
                 ServiceName withRouter = named(name.host() + "_"
                         + name.asker().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-"));
-                yield offer.map(FleetCopy::whole).orElse(true) ? Stream.of(host, withRouter) : Stream.of(withRouter);
+                yield offer.map(RoutedClaim::whole).orElse(true) ? Stream.of(host, withRouter) : Stream.of(withRouter);
             }
         };
     }

@@ -97,7 +97,7 @@ public record GoneEvents(Map<ServiceName, Outage> outages, Set<ServiceName> ende
         AbsenceReason absence = gone.missing().absence();
         return !gone.drained()
                 && absence != AbsenceReason.STOPPING
-                && (absence != AbsenceReason.NODE_DEAD || gone.name().kind() == OfferedName.Kind.PASSED);
+                && (absence != AbsenceReason.NODE_DEAD || gone.name().kind() == StoredClaimKey.Kind.PASSED);
     }
 
     private static Event end(GoneName gone) {

@@ -111,7 +111,7 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
         return (node, host) -> waiting.contains(GoneName.copyOf(node, host));
     }
 
-    /** Returns the {@link OfferedName#id} of each name of the node whose container waits to be started again. */
+    /** Returns the {@link StoredClaimKey#id} of each name of the node whose container waits to be started again. */
     public Set<String> waiting(NodeName node) {
         return of(node).stream()
                 .filter(one -> one.absence().keepsClaim())
@@ -120,13 +120,13 @@ public record GoneLedger(Map<NodeName, List<MissingName>> missing, List<Forgotte
     }
 
     /** Returns true if {@code outrider forget} has ended the node's present outage of the name. */
-    public boolean hasForgotten(NodeName node, OfferedName name) {
+    public boolean hasForgotten(NodeName node, StoredClaimKey name) {
         return forgotten.stream()
                 .anyMatch(note ->
                         !note.over() && note.node().equals(node) && note.id().equals(name.id()));
     }
 
-    /** Returns the node and the {@link OfferedName#id} of each container that was told to stop, and still runs. */
+    /** Returns the node and the {@link StoredClaimKey#id} of each container that was told to stop, and still runs. */
     public Set<String> stopping() {
         return missing.entrySet().stream()
                 .flatMap(node -> node.getValue().stream()

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 public record GoneName(
         NodeName node, MissingName missing, ServiceName service, boolean replaced, boolean forgotten, boolean drained) {
 
-    public OfferedName name() {
+    public StoredClaimKey name() {
         return missing.name();
     }
 
@@ -43,7 +43,7 @@ public record GoneName(
     boolean isCalled(String text) {
         return service.value().equalsIgnoreCase(text)
                 || (name().hasHost() && name().host().equalsIgnoreCase(text))
-                || (name().kind() == OfferedName.Kind.PASSED && name().id().equals(text.toLowerCase(Locale.ROOT)));
+                || (name().kind() == StoredClaimKey.Kind.PASSED && name().id().equals(text.toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the text that tells this copy from all others of the fleet. */

@@ -69,7 +69,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
         return ofService.isEmpty() ? called : ofService;
     }
 
-    /** Returns the {@link OfferedName#id} of each name of the node that is down, and so keeps its claim. */
+    /** Returns the {@link StoredClaimKey#id} of each name of the node that is down, and so keeps its claim. */
     public Set<String> down(NodeName node) {
         return ids(
                 node,
@@ -78,7 +78,7 @@ public record GoneNames(List<GoneName> all, Set<NodeName> dead, Set<NodeName> un
                                 gone.isDown() && gone.missing().absence().keepsClaim()));
     }
 
-    /** Returns the {@link OfferedName#id} of each name of the node that an operator has to mend or to forget. */
+    /** Returns the {@link StoredClaimKey#id} of each name of the node that an operator has to mend or to forget. */
     public Set<String> faults(NodeName node) {
         return ids(node, all.stream().filter(GoneName::isFault));
     }

@@ -36,7 +36,7 @@ public record GoneReportJson(
             implements SkippableRecord {
 
         static Missing of(MissingName one) {
-            OfferedName name = one.name();
+            StoredClaimKey name = one.name();
             return new Missing(
                     name.kind().word(),
                     name.host(),
@@ -54,9 +54,9 @@ public record GoneReportJson(
             if (!valid || !isPlausible(since)) {
                 return Stream.empty();
             }
-            return LowerCaseEnum.of(OfferedName.Kind.values(), kind).stream()
+            return LowerCaseEnum.of(StoredClaimKey.Kind.values(), kind).stream()
                     .map(known -> new MissingName(
-                            new OfferedName(known, host, port, line(asker)),
+                            new StoredClaimKey(known, host, port, line(asker)),
                             LowerCaseEnum.of(AbsenceReason.values(), absence).orElse(AbsenceReason.UNKNOWN),
                             since,
                             line(why),

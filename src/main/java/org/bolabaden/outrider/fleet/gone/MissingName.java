@@ -11,18 +11,18 @@ import org.bolabaden.outrider.fleet.docker.UnreadyContainer;
  * @param why a sentence for the operator, in Docker's words if it has any
  * @param container the name of the container; empty if it is not known
  */
-public record MissingName(OfferedName name, AbsenceReason absence, Instant since, String why, String container) {
+public record MissingName(StoredClaimKey name, AbsenceReason absence, Instant since, String why, String container) {
 
     private static final String NOT_RESTORED = "the node was restored without its container";
     private static final String VANISHED = " was removed, while the rest of its Compose project runs";
 
     /** Returns a name that a restored node has yet to get back. It counts as stopped, which the peers of every release know. */
-    public static MissingName notRestored(OfferedName name, Instant now) {
+    public static MissingName notRestored(StoredClaimKey name, Instant now) {
         return new MissingName(name, AbsenceReason.STOPPED, now, NOT_RESTORED, "");
     }
 
     /** Returns a name whose container was removed. One that has vanished from a running project gives up its claim all the same. */
-    static MissingName removed(OfferedName name, Instant since, Optional<String> vanished) {
+    static MissingName removed(StoredClaimKey name, Instant since, Optional<String> vanished) {
         return new MissingName(
                 name,
                 AbsenceReason.REMOVED,

@@ -10,20 +10,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.docker.ContainerState;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 
 /**
  * Finds out from Docker why this node has lost names. Pure.
  *
  * @param lacking the names that the node's offers still have although their router or container is gone, each with the time since when;
  *     also the passed names that have just gone
- * @param present the {@link OfferedName#id} of each name that the node has now
+ * @param present the {@link StoredClaimKey#id} of each name that the node has now
  * @param docker empty if Docker is not asked, or has not answered this process
  * @param asksDocker whether {@code discovery.docker} is set
  * @param awaited the ids of the names that are down and not forgotten, and so do not end by time
  */
 public record OwnMissingNames(
-        Map<OfferedName, Instant> lacking,
+        Map<StoredClaimKey, Instant> lacking,
         Set<String> present,
         Optional<ContainerStates> docker,
         boolean asksDocker,
@@ -31,7 +31,7 @@ public record OwnMissingNames(
 
     /** Returns the names that are missing now, given those of the last decision. */
     public List<MissingName> after(List<MissingName> before, Instant now) {
-        Set<String> offered = lacking.keySet().stream().map(OfferedName::id).collect(Collectors.toSet());
+        Set<String> offered = lacking.keySet().stream().map(StoredClaimKey::id).collect(Collectors.toSet());
         Map<String, MissingName> all = new HashMap<>();
         lacking.forEach((name, since) -> all.put(name.id(), unknown(name, since)));
         before.forEach(known -> all.put(known.name().id(), known));
@@ -40,14 +40,15 @@ public record OwnMissingNames(
                 .filter(one ->
                         one.isNotRestored() || !present.contains(one.name().id()))
                 .filter(one -> offered.contains(one.name().id())
-                        || (outlastsItsOffer(one) && (isAwaited(one) || !StoppedClaims.isOver(one.since(), now))))
+                        || (outlastsItsOffer(one)
+                                && (isAwaited(one) || !StoppedClaimRetention.isOver(one.since(), now))))
                 .sorted(Comparator.comparing(one -> one.name().id()))
                 .toList();
     }
 
     /** Another name is missing only while it is among the offers. It may have left them because it now stays at home. */
     private static boolean outlastsItsOffer(MissingName one) {
-        return one.name().kind() == OfferedName.Kind.PASSED
+        return one.name().kind() == StoredClaimKey.Kind.PASSED
                 || one.isNotRestored()
                 || one.absence() == AbsenceReason.CRASHED
                 || one.absence().isOnPurpose();
@@ -58,7 +59,7 @@ public record OwnMissingNames(
     }
 
     private MissingName judged(MissingName known, Instant now) {
-        OfferedName name = known.name();
+        StoredClaimKey name = known.name();
 
         if (!asksDocker || !name.isOfDocker()) {
             return unknown(name, known.since());
@@ -67,7 +68,7 @@ public record OwnMissingNames(
             return known;
         }
         ContainerStates states = docker.get().withRemovedCrashes();
-        Optional<ContainerState> state = name.kind() == OfferedName.Kind.OWN_LABEL
+        Optional<ContainerState> state = name.kind() == StoredClaimKey.Kind.OWN_LABEL
                 ? states.ofRequest(name.asker())
                 : states.ofRouter(name.asker(), name.host());
         if (state.isEmpty() && (known.isNotRestored() || known.isRemovedCrash())) {
@@ -81,8 +82,8 @@ public record OwnMissingNames(
                         MissingName.removed(name, removed, states.news().vanishedContainer(name.asker(), name.host())));
     }
 
-    private static MissingName ofContainer(OfferedName name, Instant since, ContainerState state) {
-        boolean label = name.kind() == OfferedName.Kind.OWN_LABEL;
+    private static MissingName ofContainer(StoredClaimKey name, Instant since, ContainerState state) {
+        boolean label = name.kind() == StoredClaimKey.Kind.OWN_LABEL;
         AbsenceReason absence =
                 switch (state.kind()) {
                     case RUNS, UNREADY -> label ? AbsenceReason.STOPPING : AbsenceReason.WITHOUT_ROUTER;
@@ -95,8 +96,8 @@ public record OwnMissingNames(
         return new MissingName(name, absence, since, state.words() + rest, state.container());
     }
 
-    private MissingName unknown(OfferedName name, Instant since) {
-        String what = name.kind() == OfferedName.Kind.OWN_LABEL
+    private MissingName unknown(StoredClaimKey name, Instant since) {
+        String what = name.kind() == StoredClaimKey.Kind.OWN_LABEL
                 ? "its container no longer runs"
                 : "Traefik no longer has the router " + name.asker();
         String why = asksDocker ? "" : ", and without discovery.docker Outrider cannot tell why";

@@ -103,7 +103,7 @@ public record Claim(
      * @param byAddress whether its answer may depend on the visitor's address
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
-    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress, List<NamedGuard> named) {
+    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress, List<AccessMiddleware> named) {
         public static final Guard NONE = new Guard(List.of(), RouteGuard.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
@@ -117,13 +117,13 @@ public record Claim(
         /** Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for 10.0.0.0/8}. */
         public String description() {
             String names = named.stream()
-                    .filter(guard -> !guard.equals(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
-                    .map(NamedGuard::toString)
+                    .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
+                    .map(AccessMiddleware::toString)
                     .collect(Collectors.joining(" and "));
             return (middleware == RouteGuard.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
-                    + (named.contains(NamedGuard.BYPASSED_BY_PLAIN_HTTP)
+                    + (named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP)
                             ? ", but plain HTTP bypasses that" + " protection"
                             : "");
         }
@@ -132,7 +132,7 @@ public record Claim(
         public boolean letsInLike(Guard other) {
             boolean bothNamed = isNamed() && other.isNamed();
             boolean sameKinds = bothNamed
-                    ? NamedGuard.kinds(named).equals(NamedGuard.kinds(other.named))
+                    ? AccessMiddleware.kinds(named).equals(AccessMiddleware.kinds(other.named))
                     : !middleware.contradicts(other.middleware);
             return allowed.equals(other.allowed) && sameKinds;
         }

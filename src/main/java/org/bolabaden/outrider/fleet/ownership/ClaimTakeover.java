@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param claims the oldest first
  */
-record ClaimTakeover(List<Claim> claims, NodeStates nodes) {
+record ClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
     /**
      * Takes the host from each container on a dead node that a living container replaces. If the dead one had a guard,
      * containers that had lost the host to it before the node died stay refused.

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 final class HostNameArbiter {
     private final List<Claim> left;
     private final List<NodeName> listed;
-    private final NodeStates nodes;
+    private final DeadAndRenamedNodes nodes;
     private final List<Refusal> refused = new ArrayList<>();
 
     /**
@@ -24,7 +24,7 @@ final class HostNameArbiter {
      * @param claims the containers' claims to the host, the oldest first
      * @param listed the host's {@code nodes} in services.yaml
      */
-    HostNameArbiter(List<Claim> claims, List<NodeName> listed, NodeStates nodes) {
+    HostNameArbiter(List<Claim> claims, List<NodeName> listed, DeadAndRenamedNodes nodes) {
         this.left = new ArrayList<>(claims);
         this.listed = listed;
         this.nodes = nodes;

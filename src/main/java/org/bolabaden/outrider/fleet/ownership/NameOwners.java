@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.ownership.Refusal.Kind;
  *
  * @param files the registry of services.yaml
  */
-public record NameOwners(Registry files, NodeStates nodes) {
+public record NameOwners(Registry files, DeadAndRenamedNodes nodes) {
     /**
      * Decides the owners of all claimed hosts. The result depends neither on the order of the claims nor on the node
      * that asks.
@@ -81,7 +81,8 @@ public record NameOwners(Registry files, NodeStates nodes) {
             return Optional.of(Refusal.of(claim, Kind.NOT_LISTED, reason));
         }
         return files.nodes().keySet().stream()
-                .filter(other -> NodeHosts.namesBelowDomain(host, other) && !NodeHosts.names(host, node))
+                .filter(other ->
+                        NodeSubdomainMatcher.namesBelowDomain(host, other) && !NodeSubdomainMatcher.names(host, node))
                 .findFirst()
                 .map(other -> Refusal.of(
                         claim,

@@ -51,7 +51,7 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                 dead.node() + " is dead, so " + heir.description() + " serves " + dead.host());
     }
 
-    static Refusal contested(Claim claim, Claim holder, NodeStates nodes) {
+    static Refusal contested(Claim claim, Claim holder, DeadAndRenamedNodes nodes) {
         if (claim.hasRuleOf(holder)
                 && claim.application().equals(holder.application())
                 && !claim.letsInLike(holder)

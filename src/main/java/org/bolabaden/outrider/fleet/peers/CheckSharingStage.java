@@ -84,7 +84,7 @@ public final class CheckSharingStage implements CheckPacing {
         if (!after.isShared()) {
             return;
         }
-        ObserverReports news = ObserverReports.between(before, after, assignment, this::status);
+        DisputedBackends news = DisputedBackends.between(before, after, assignment, this::status);
         NodeSettings.HealthChecks checks = running.get().settings().healthChecks();
         news.down()
                 .forEach(backend -> afterRandomDelay(

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.secret.SecretFile;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.bolabaden.outrider.support.tls.VertxPemFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -228,7 +228,7 @@ final class Etcd {
                     // One connection is for the watch, and the others are for requests.
                     .setMaxPoolSize(4)
                     .setConnectTimeout(millis);
-            options.setTrustOptions(HostRoots.options(settings.caFile()));
+            options.setTrustOptions(SystemTrustManager.options(settings.caFile()));
             settings.credentials().ifPresent(own -> options.setKeyCertOptions(VertxPemFiles.credentials(own)));
             open = vertx.createHttpClient(options);
             client = open;

@@ -77,7 +77,7 @@ public final class Membership {
         this.roster = read();
         this.self = roster.self().orElse(settings.node());
         if (roster.isRemoved()) {
-            events.emit(MemberCauses.removal(roster));
+            events.emit(MembershipCauses.removal(roster));
         }
     }
 
@@ -165,19 +165,19 @@ public final class Membership {
         return roster.isRemoved();
     }
 
-    /** Returns the value of {@link PeerCall#HEADER} for this node's requests. */
+    /** Returns the value of {@link CallingPeerInfo#HEADER} for this node's requests. */
     public String header(Optional<RegistryVersion> offered, boolean withdrawn) {
-        return PeerCall.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
+        return CallingPeerInfo.header(self, settings.api().listen().port(), offered, withdrawn && isRemoved());
     }
 
     /** Decides how a caller that knows the token is treated, and takes note of the call. */
-    public Admission admit(PeerCall call) {
+    public Admission admit(CallingPeerInfo call) {
         Admission admission = judge(call);
         publishEditions();
         return admission;
     }
 
-    private Admission judge(PeerCall call) {
+    private Admission judge(CallingPeerInfo call) {
         Peers fleet = inputs.fleet().get();
         Optional<Roster.Former> former = roster.formerAs(
                 call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
@@ -195,12 +195,12 @@ public final class Membership {
         return admission;
     }
 
-    private void noteRemoved(NodeName node, PeerCall call) {
+    private void noteRemoved(NodeName node, CallingPeerInfo call) {
         Instant now = clock.instant();
         boolean begins = calls.note(node, call, Admission.REMOVED, now);
         Instant until = leaving.get(node);
         if (until == null ? begins : now.isAfter(until) && leaving.remove(node, until)) {
-            events.emit(MemberCauses.returned(node, call));
+            events.emit(MembershipCauses.returned(node, call));
         }
     }
 
@@ -231,9 +231,9 @@ public final class Membership {
     }
 
     /** Returns the last call of each node that polls this one, and does not answer where this node polls it. */
-    public Map<NodeName, PeerCall> fetchable() {
+    public Map<NodeName, CallingPeerInfo> fetchable() {
         Peers fleet = inputs.fleet().get();
-        Map<NodeName, PeerCall> all = new TreeMap<>();
+        Map<NodeName, CallingPeerInfo> all = new TreeMap<>();
         calls.all().stream()
                 .filter(call -> call.admission() != Admission.REMOVED
                         || !roster.listed().containsKey(call.node()))
@@ -274,7 +274,7 @@ public final class Membership {
 
     /** Returns what is wrong with who is in the fleet. */
     public List<Cause> causes(Instant now) {
-        return new MemberCauses(roster, inputs.fleet().get(), now)
+        return new MembershipCauses(roster, inputs.fleet().get(), now)
                 .of(calls.all().stream()
                         .filter(call -> !leaving.containsKey(call.node()))
                         .toList());
@@ -288,7 +288,7 @@ public final class Membership {
         }
         roster = after;
         if (after.isRemoved() != before.isRemoved()) {
-            events.emit(after.isRemoved() ? MemberCauses.removal(after) : MemberCauses.readmission());
+            events.emit(after.isRemoved() ? MembershipCauses.removal(after) : MembershipCauses.readmission());
         }
         // A node that has never had a peer has nothing to remember.
         if (!before.addresses().isEmpty()

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
@@ -71,7 +71,7 @@ public record NodeReport(
         Set<String> healthyRoutes,
         Optional<CertificateReport> certificates,
         Optional<RegistryVersion> edition,
-        AgeReport ages,
+        ClaimAgeReport ages,
         List<NameFault> faults,
         GoneReport gone,
         List<String> addresses,
@@ -119,7 +119,7 @@ public record NodeReport(
                 Set.of(),
                 Optional.empty(),
                 Optional.empty(),
-                AgeReport.NONE,
+                ClaimAgeReport.NONE,
                 List.of(),
                 GoneReport.NONE,
                 List.of(),
@@ -141,7 +141,7 @@ public record NodeReport(
 
     /** Returns a copy with these offers, published services and dead proxies. */
     public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
-        return NodeReportCopy.of(this, copy -> {
+        return NodeReportBuilder.of(this, copy -> {
             copy.offers = now;
             copy.containers = published;
             copy.deadProxies = dead;
@@ -149,63 +149,63 @@ public record NodeReport(
     }
 
     /** Returns a copy with these ages of claims. */
-    public NodeReport remembering(AgeReport told) {
-        return NodeReportCopy.of(this, copy -> copy.ages = told);
+    public NodeReport remembering(ClaimAgeReport told) {
+        return NodeReportBuilder.of(this, copy -> copy.ages = told);
     }
 
     /** Returns a copy with these faults of names. */
     public NodeReport withFaults(List<NameFault> found) {
-        return NodeReportCopy.of(this, copy -> copy.faults = found);
+        return NodeReportBuilder.of(this, copy -> copy.faults = found);
     }
 
     /** Returns a copy with these containers behind the node's copies. */
     public NodeReport running(ServiceContainers own) {
-        return NodeReportCopy.of(this, copy -> copy.runs = own);
+        return NodeReportBuilder.of(this, copy -> copy.runs = own);
     }
 
     /** Returns a copy in which the node has ejected its copies of these services. */
     public NodeReport withEjected(Set<String> services) {
-        return NodeReportCopy.of(this, copy -> copy.ejected = services);
+        return NodeReportBuilder.of(this, copy -> copy.ejected = services);
     }
 
     /** Returns a copy with these holders. */
     public NodeReport keeping(HolderReport stored) {
-        return NodeReportCopy.of(this, copy -> copy.holders = Optional.of(stored));
+        return NodeReportBuilder.of(this, copy -> copy.holders = Optional.of(stored));
     }
 
     /** Returns a copy with these reports on receivers. */
     public NodeReport withReceivers(List<ReceiverReport> own) {
-        return NodeReportCopy.of(this, copy -> copy.receivers = own);
+        return NodeReportBuilder.of(this, copy -> copy.receivers = own);
     }
 
     /** Returns a copy with these gone names. */
     public NodeReport missing(GoneReport names) {
-        return NodeReportCopy.of(this, copy -> copy.gone = names);
+        return NodeReportBuilder.of(this, copy -> copy.gone = names);
     }
 
     /** Returns a copy with these addresses of the machine. */
     public NodeReport at(List<String> own) {
-        return NodeReportCopy.of(this, copy -> copy.addresses = own);
+        return NodeReportBuilder.of(this, copy -> copy.addresses = own);
     }
 
     /** Returns a copy with these addresses of the machine's interfaces. */
     public NodeReport withInterfaces(Set<String> own) {
-        return NodeReportCopy.of(this, copy -> copy.interfaces = own);
+        return NodeReportBuilder.of(this, copy -> copy.interfaces = own);
     }
 
     /** Returns a copy with these certificates. */
     public NodeReport holding(Optional<CertificateReport> held) {
-        return NodeReportCopy.of(this, copy -> copy.certificates = held);
+        return NodeReportBuilder.of(this, copy -> copy.certificates = held);
     }
 
     /** Returns a copy of the report that offers this version of the registry to the peers. */
     public NodeReport publishing(Optional<RegistryVersion> offered) {
-        return NodeReportCopy.of(this, copy -> copy.edition = offered);
+        return NodeReportBuilder.of(this, copy -> copy.edition = offered);
     }
 
     /** Returns a copy that reports the containers of these routes as healthy. */
     public NodeReport withHealthyRoutes(Set<String> routes) {
-        return NodeReportCopy.of(this, copy -> copy.healthyRoutes = routes);
+        return NodeReportBuilder.of(this, copy -> copy.healthyRoutes = routes);
     }
 
     /**
@@ -252,7 +252,7 @@ public record NodeReport(
         observed.keySet().removeIf(backend -> !duties.observes(backend));
         Map<DrainId, RemainingSessions> rounded = new HashMap<>();
         left.forEach((drain, one) -> rounded.put(drain, one.rounded()));
-        return NodeReportCopy.of(this, copy -> {
+        return NodeReportBuilder.of(this, copy -> {
             copy.notUp = observed;
             copy.left = rounded;
             copy.sees = Map.of();
@@ -279,11 +279,11 @@ public record NodeReport(
     }
 
     private NodeReport with(LocalDrains other) {
-        return NodeReportCopy.of(this, copy -> copy.drains = other);
+        return NodeReportBuilder.of(this, copy -> copy.drains = other);
     }
 
     /** Returns a copy under the name that this node's registry gives the peer. */
     NodeReport of(NodeName known) {
-        return NodeReportCopy.of(this, copy -> copy.node = known);
+        return NodeReportBuilder.of(this, copy -> copy.node = known);
     }
 }

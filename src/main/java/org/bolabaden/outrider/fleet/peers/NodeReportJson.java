@@ -30,7 +30,7 @@ import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainClock;
@@ -194,7 +194,7 @@ public record NodeReportJson(
                 sorted(view.left(), InForce::of),
                 peers,
                 view.offers().map(offers -> tree(offers, OffersJson::write)),
-                tree(view.ages(), AgeReportJson::write),
+                tree(view.ages(), ClaimAgeReportJson::write),
                 containers,
                 new TreeMap<>(view.deadProxies()),
                 view.healthyRoutes().stream().sorted().toList(),
@@ -281,7 +281,7 @@ public record NodeReportJson(
                 Set.copyOf(vouched),
                 certificates.flatMap(CertificateReportJson::read),
                 edition.flatMap(RegistryVersion::read),
-                AgeReportJson.read(ages),
+                ClaimAgeReportJson.read(ages),
                 faults.stream()
                         .limit(MAX_FAULTS)
                         .flatMap(one -> one.toFault().stream())

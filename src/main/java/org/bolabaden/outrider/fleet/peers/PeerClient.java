@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,7 +159,7 @@ final class PeerClient implements AutoCloseable {
                 .setKeepAlive(true)
                 .setMaxPoolSize(1)
                 .setPoolCleanerPeriod(CLEANING_MILLIS)
-                .setTrustOptions(HostRoots.options(Optional.empty()))
+                .setTrustOptions(SystemTrustManager.options(Optional.empty()))
                 .setConnectTimeout((int) deadline.toMillis())
                 .setKeepAliveTimeout((int) settings.interval().multipliedBy(3).toSeconds() + 1);
         ReloadingTlsFiles known = files;

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.SampledMeters;
 record PeerMetrics(
         Supplier<Peers> fleet,
         Supplier<String> registry,
-        Supplier<ViewDifferences> discord,
+        Supplier<PeerDisagreements> discord,
         BooleanSupplier storeReached,
         LongSupplier observed) {
     void register(SampledMeters meters) {
@@ -58,7 +58,7 @@ record PeerMetrics(
 
     private long disagreements(Peer peer) {
         return discord.get().open().entrySet().stream()
-                .filter(entry -> entry.getKey() instanceof ViewDifferences.Verdicts
+                .filter(entry -> entry.getKey() instanceof PeerDisagreements.Verdicts
                         && entry.getKey().peer().equals(peer.node())
                         && entry.getValue().told())
                 .count();

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.peers.PollSchedule.Outcome;
-import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
+import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Ask;
 import org.bolabaden.outrider.fleet.peers.proof.Handshake.Reply;
@@ -115,7 +115,7 @@ final class PeerPolling implements AutoCloseable {
             PollSchedule pace = new PollSchedule(interval(), waiting.getAsBoolean());
             Duration patience = pace.patience(tag.isPresent());
             Map<String, String> headers = new HashMap<>();
-            headers.put(PeerCall.HEADER, listener.introduction());
+            headers.put(CallingPeerInfo.HEADER, listener.introduction());
             tag.ifPresent(known -> headers.put("If-None-Match", known));
             if (line.isRelayed()) {
                 headers.put(PeerExchange.ABOUT, line.about().value());
@@ -214,7 +214,8 @@ final class PeerPolling implements AutoCloseable {
     /** Returns true if the peer says that this node is removed. The handshake has verified the proof of an answer that has one. */
     private boolean isRemoval(PeerClient.Answer answer) {
         boolean proven = settings.tokenFile().isEmpty()
-                || AnswerProof.read(answer.headers().get(AnswerProof.HEADER)).isPresent();
+                || AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER))
+                        .isPresent();
         return proven && answer.status() == FORBIDDEN && answer.tag().equals(Optional.of(Admission.REMOVED_TAG));
     }
 
@@ -351,7 +352,7 @@ final class PeerPolling implements AutoCloseable {
             return new Reply(
                     answer.status(),
                     PeerRequest.nonceIn(String.join(", ", answer.headers().getAll("WWW-Authenticate"))),
-                    AnswerProof.read(answer.headers().get(AnswerProof.HEADER)),
+                    AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER)),
                     answer.tag().orElse(""),
                     ByteBuffer.wrap(answer.body().getBytes()));
         }

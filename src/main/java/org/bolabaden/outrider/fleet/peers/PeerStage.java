@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.health.drain.DrainSource;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -40,7 +40,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.tls.CertificateEvents;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
 
 /**
@@ -65,8 +65,8 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     private final Map<NodeName, NodeReport> remembered;
     private final Object changing = new Object();
     private volatile Peers fleet = Peers.NONE;
-    private final Published<PeerFacts> facts = new Published<>(Peers.NONE.facts());
-    private volatile ViewDifferences differences = ViewDifferences.NONE;
+    private final Published<LatestPeerReports> facts = new Published<>(Peers.NONE.facts());
+    private volatile PeerDisagreements differences = PeerDisagreements.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
     private final BackgroundWriter rosterDisk = new BackgroundWriter("members-file");
     private final Membership membership;
@@ -164,7 +164,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
                 tick -> vertx.executeBlocking(this::look, false)));
     }
 
-    private ViewDifferences look() {
+    private PeerDisagreements look() {
         if (looks.incrementAndGet() % LOOKS_AN_ADDRESS_HOLDS == 0
                 && !fleet.members().isEmpty()) {
             membership.readAddresses();
@@ -172,7 +172,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
         membership.tidy();
         looksWithdrawn.set(membership.isRemoved() && !passesOn() ? looksWithdrawn.get() + 1 : 0);
         followers.registry().run();
-        return fleet.members().isEmpty() && differences.equals(ViewDifferences.NONE)
+        return fleet.members().isEmpty() && differences.equals(PeerDisagreements.NONE)
                 ? differences
                 : compare(
                         inputs.own().get(),
@@ -209,7 +209,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     }
 
     /** Returns what the routing needs of the peers. */
-    public PeerFacts facts() {
+    public LatestPeerReports facts() {
         return facts.get().within(membership.isRemoved(), membership.closedAddresses());
     }
 
@@ -228,7 +228,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
         boolean byStore = running.settings().peers().store().isPresent();
         change(now -> now.following(wanted, remembered, byStore, clock.instant()));
         settings = Optional.of(running.settings());
-        Optional<CheckTls.Credentials> own = running.settings().clientCredentials();
+        Optional<HealthCheckTlsSettings.Credentials> own = running.settings().clientCredentials();
         exchange.follow(
                 running.settings().peers().showing(own),
                 byStore ? Map.of() : wanted,
@@ -253,8 +253,8 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
         store.publishSoon();
     }
 
-    private ViewDifferences compare(NodeReport own, Configuration running, CheckAssignment duties) {
-        ViewDifferences.Step step =
+    private PeerDisagreements compare(NodeReport own, Configuration running, CheckAssignment duties) {
+        PeerDisagreements.Step step =
                 differences.look(own, running.registry().backends(), fleet, duties, clock.instant());
         differences = step.next();
         step.events().forEach(events::emit);
@@ -324,7 +324,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
                     || !before.healthyRoutes().equals(after.healthyRoutes())) {
                 followers.routing().run();
             }
-            if (!SealedFetch.of(before).equals(SealedFetch.of(after))) {
+            if (!EncryptedPeerFetcher.of(before).equals(EncryptedPeerFetcher.of(after))) {
                 followers.certificates().run();
             }
         }

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainSource;
@@ -245,12 +245,12 @@ public final class Peers implements DrainSource {
     }
 
     /** Returns what the routing needs of the peers' reports. */
-    public PeerFacts facts() {
-        Map<NodeName, AgeReport> ages = new LinkedHashMap<>();
+    public LatestPeerReports facts() {
+        Map<NodeName, ClaimAgeReport> ages = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> ages.put(node, view.ages())));
         Map<NodeName, GoneReport> gone = new LinkedHashMap<>();
         members.forEach((node, member) -> member.heardView().ifPresent(view -> gone.put(node, view.gone())));
-        return new PeerFacts(
+        return new LatestPeerReports(
                         offers(),
                         containers(),
                         ages,

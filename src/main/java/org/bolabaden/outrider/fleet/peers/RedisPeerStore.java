@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,7 +165,7 @@ public final class RedisPeerStore extends PeerStoreClient {
         ConnectionTarget there = new ConnectionTarget(
                 to,
                 settings.login(),
-                new CheckTls(
+                new HealthCheckTlsSettings(
                         settings.tls(),
                         settings.caFile(),
                         Optional.of(serverName).filter(name -> !HostName.isAddress(name)),

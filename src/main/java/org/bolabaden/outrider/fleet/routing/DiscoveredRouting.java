@@ -15,20 +15,20 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
-import org.bolabaden.outrider.fleet.discovery.hops.MoveCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.hops.StalledNodeChangeCauses;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
-import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.docker.faults.AuthServerAdvice;
 import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
-import org.bolabaden.outrider.fleet.gone.FleetCopy;
+import org.bolabaden.outrider.fleet.gone.RoutedClaim;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -42,23 +42,23 @@ public final class DiscoveredRouting {
     private final FleetFacts facts;
     private final DiscoveredState state;
     private final LabelledServices labelled;
-    private final NewPools.Present served;
+    private final ImplicitPoolNames.Present served;
     private final PassthroughRouting passed;
     private final SharedChallenges challenges;
-    private final List<FleetCopy> ownCopies;
+    private final List<RoutedClaim> ownCopies;
     private final SavedRouting saved;
-    private final RoutingMemory memory;
+    private final RoutingCarryOver memory;
 
     DiscoveredRouting(
             FleetFacts facts,
             DiscoveredState state,
             LabelledServices labelled,
-            NewPools.Present served,
+            ImplicitPoolNames.Present served,
             PassthroughRouting passed,
             SharedChallenges challenges,
-            List<FleetCopy> ownCopies,
+            List<RoutedClaim> ownCopies,
             SavedRouting saved,
-            RoutingMemory memory) {
+            RoutingCarryOver memory) {
         this.facts = facts;
         this.state = state;
         this.labelled = labelled;
@@ -82,7 +82,7 @@ public final class DiscoveredRouting {
         return passed;
     }
 
-    List<FleetCopy> ownCopies() {
+    List<RoutedClaim> ownCopies() {
         return ownCopies;
     }
 
@@ -96,13 +96,13 @@ public final class DiscoveredRouting {
     }
 
     /** Returns the events for what has changed since an earlier decision, or since the state was saved. */
-    Stream<Event> events(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
+    Stream<Event> events(Optional<DiscoveredRouting> before, RoutingCarryOver remembered) {
         return Stream.concat(
                 routeEvents(before, remembered),
                 memory.holders.findings().flatMap(now -> now.eventsSince(remembered.holders.ledger())));
     }
 
-    private Stream<Event> routeEvents(Optional<DiscoveredRouting> before, RoutingMemory remembered) {
+    private Stream<Event> routeEvents(Optional<DiscoveredRouting> before, RoutingCarryOver remembered) {
         HostLabelConflicts contested =
                 before.map(last -> last.labelled.contests()).orElse(HostLabelConflicts.NONE);
         if (before.filter(last -> last.state.equals(state)
@@ -133,7 +133,7 @@ public final class DiscoveredRouting {
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
                         labelled.taken().stream().map(port -> port.cause(now)),
-                        MoveCauses.of(memory.moves, now))
+                        StalledNodeChangeCauses.of(memory.moves, now))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -196,7 +196,7 @@ public final class DiscoveredRouting {
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */
-    Optional<EdgeAdvice> advice() {
+    Optional<TraefikForwardingAdvice> advice() {
         return facts.own().traefik().map(TraefikPollResult::advice);
     }
 

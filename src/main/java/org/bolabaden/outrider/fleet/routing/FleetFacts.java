@@ -9,11 +9,11 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.health.drain.Drains;
 
 /**
@@ -21,13 +21,13 @@ import org.bolabaden.outrider.health.drain.Drains;
  *
  * @param files the configuration in the user's files
  * @param drains the drains in force, from all nodes
- * @param recovering true during a {@link Recovery}
+ * @param recovering true during a {@link StateLossRecovery}
  * @param checked what this node's checks say of the copies that take turns
  */
 public record FleetFacts(
         Configuration files,
         OwnNode own,
-        PeerFacts peers,
+        LatestPeerReports peers,
         LinkFacts links,
         PassthroughFacts passing,
         Drains drains,
@@ -39,7 +39,7 @@ public record FleetFacts(
     public FleetFacts(
             Configuration files,
             OwnNode own,
-            PeerFacts peers,
+            LatestPeerReports peers,
             LinkFacts links,
             PassthroughFacts passing,
             Drains drains,
@@ -78,5 +78,5 @@ public record FleetFacts(
      * @param links the nodes that are not reached directly
      * @param dead the dead nodes, each with the time at which it was last known to be alive
      */
-    public record LinkFacts(KnownHops hops, Links links, Map<NodeName, Instant> dead) {}
+    public record LinkFacts(KnownHops hops, NodeLinkReport links, Map<NodeName, Instant> dead) {}
 }

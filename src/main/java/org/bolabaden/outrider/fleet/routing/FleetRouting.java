@@ -9,15 +9,15 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.EdgeAdvice;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.Rank;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
@@ -46,7 +46,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
  *   <li>This node's routers become its offers, as far as its labels share them.
  *   <li>The peers' offers are added, and rivals for a host get their stored ranks.
  *   <li>The hop to each node is chosen. The offers that count then become the {@link FleetClaims} that the later steps read.
- *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderStep}).
+ *   <li>The stored holders of ports and of copies are brought up to date ({@link HolderStepResult}).
  *   <li>Claims to host names compete, by Traefik's labels and by {@code outrider.http}.
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
@@ -57,18 +57,18 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 public final class FleetRouting {
 
     private final FleetFacts facts;
-    private final RoutingMemory memory;
+    private final RoutingCarryOver memory;
     private final Instant now;
-    private final StepResults steps;
+    private final RoutingStepCache steps;
     private final LabelledRouters labels;
     private final Configuration files;
     private final Members members;
 
-    private FleetRouting(FleetFacts facts, RoutingMemory memory) {
+    private FleetRouting(FleetFacts facts, RoutingCarryOver memory) {
         this.facts = facts;
         this.memory = memory;
         this.now = facts.now();
-        this.steps = new StepResults(memory.results);
+        this.steps = new RoutingStepCache(memory.results);
         this.labels = labels(facts, memory.labels);
         CheckLabels checks =
                 facts.own().docker().map(docker -> docker.news().checks()).orElse(CheckLabels.NONE);
@@ -84,7 +84,7 @@ public final class FleetRouting {
     }
 
     /** Decides from the present facts, and from what the last decision has left. */
-    public static Routing decide(FleetFacts facts, RoutingMemory memory) {
+    public static Routing decide(FleetFacts facts, RoutingCarryOver memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
             NameTable names = NameTable.of(NameTable.written(facts.files().registry()));
@@ -110,23 +110,23 @@ public final class FleetRouting {
 
     private Routing decide() {
         OfferSteps offering = new OfferSteps(facts, memory, files, members, steps);
-        Optional<OwnNames> ownNames = offering.ownNames();
+        Optional<LocalSniClaims> ownNames = offering.ownNames();
         OwnClaims found = offering.own(ownNames);
         FleetClaims before = offering.before();
         GoneLedger ledger = offering.ledger(found, before);
         RankedOffers offers = offering.offers(found, before, ledger);
         OwnClaims own = found.rankedAs(offers.all(), members.self());
 
-        NodeMoves moves = moves(offers.all());
-        NodeStates nodes = moves.states(facts.links().dead());
+        NodeAddressTransitions moves = moves(offers.all());
+        DeadAndRenamedNodes nodes = moves.states(facts.links().dead());
         HopChoices choices = choices(moves);
 
         FleetClaims claims = claims(choices, offers.all());
-        HolderStep held = holders(choices, claims, offers.ranks(), nodes, ledger);
+        HolderStepResult held = holders(choices, claims, offers.ranks(), nodes, ledger);
         ElectionOutcome holdings = held.holdings();
         ServiceSteps serving = new ServiceSteps(facts, memory, files, members, steps);
         HostOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
-        HolderStep holders = held.promoting(owners.inheritedRanks(members.self()));
+        HolderStepResult holders = held.promoting(owners.inheritedRanks(members.self()));
         LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
         DiscoveredState state = serving.state(
                 labelled, moves, choices, owners, own.traefik(), new ActiveCopyAssignment(holdings, nodes));
@@ -137,11 +137,12 @@ public final class FleetRouting {
         GoneDecision gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
         RoutingResults results = new RoutingResults(facts, files, members, steps);
         OwnReport report = results.report(own, passed, gone.ledger(), holders.report());
-        NewPools.Present served = steps.of(
-                NewPools.Present.class,
+        ImplicitPoolNames.Present served = steps.of(
+                ImplicitPoolNames.Present.class,
                 List.of(state, labelled, gone.ledger()),
                 () -> labelled.beside(state, gone.ledger()));
-        NewPools pools = steps.of(NewPools.class, List.of(served), () -> memory.pools.after(served, now));
+        ImplicitPoolNames pools =
+                steps.of(ImplicitPoolNames.class, List.of(served), () -> memory.pools.after(served, now));
         SavedRouting saved = results.saved(holders.ledger(), offers.all(), report, labelled, pools, gone.ledger());
         PlannedRouting planned = new PlannedRouting(
                 results.names(choices, claims, owners, labelled, passed, gone.names()),
@@ -151,7 +152,7 @@ public final class FleetRouting {
                 results.awaitsNodes(moves),
                 facts.recovering(),
                 gone.names());
-        RoutingMemory next = new RoutingMemory(
+        RoutingCarryOver next = new RoutingCarryOver(
                 labels,
                 own,
                 offers.all(),
@@ -168,18 +169,18 @@ public final class FleetRouting {
         return new Routing(state.running(), planned, report, Optional.of(details), next);
     }
 
-    private NodeMoves moves(FleetOffers offers) {
+    private NodeAddressTransitions moves(FleetOffers offers) {
         KnownHops hops = facts.links().hops();
         Instant time = memory.moves.isAtRest() ? Instant.EPOCH : now;
         return steps.of(
-                NodeMoves.class,
+                NodeAddressTransitions.class,
                 List.of(files, offers.routes(), hops, time),
                 () -> memory.moves.after(files, offers.routes(), hops, now));
     }
 
     /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
-    private HopChoices choices(NodeMoves moves) {
-        boolean lacksCopy = NodeAuthorities.isWanted(files.settings(), moves.hops())
+    private HopChoices choices(NodeAddressTransitions moves) {
+        boolean lacksCopy = NodeCaCertificates.isWanted(files.settings(), moves.hops())
                 && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
         return steps.of(
                 HopChoices.class,
@@ -198,8 +199,8 @@ public final class FleetRouting {
                 () -> FleetClaims.of(choices.offers(), offers.containers()));
     }
 
-    private HolderStep holders(
-            HopChoices choices, FleetClaims claims, List<Rank> ranks, NodeStates nodes, GoneLedger ledger) {
+    private HolderStepResult holders(
+            HopChoices choices, FleetClaims claims, List<Rank> ranks, DeadAndRenamedNodes nodes, GoneLedger ledger) {
         FleetContenders contenders = new FleetContenders(
                 members.self(),
                 files.registry(),
@@ -219,7 +220,7 @@ public final class FleetRouting {
     }
 
     private SharedChallenges challenges(HopChoices choices) {
-        Optional<EdgeAdvice> traefik = facts.own().traefik().map(TraefikPollResult::advice);
+        Optional<TraefikForwardingAdvice> traefik = facts.own().traefik().map(TraefikPollResult::advice);
         return steps.of(
                 SharedChallenges.class,
                 List.of(files, traefik, choices),

@@ -19,10 +19,10 @@ import org.bolabaden.outrider.fleet.gone.GoneEvents;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
 import org.bolabaden.outrider.fleet.gone.OwnMissingNames;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 
@@ -67,7 +67,7 @@ record GoneNamesState(GoneLedger ledger, Optional<GoneNames> names, GoneEvents e
             Optional<ContainerStates> docker,
             boolean asksDocker,
             Instant now) {
-        Map<OfferedName, Instant> lacking = new HashMap<>();
+        Map<StoredClaimKey, Instant> lacking = new HashMap<>();
         Set<String> present = new HashSet<>();
         Set<String> known = ledger.of(self).stream().map(one -> one.name().id()).collect(Collectors.toSet());
         for (Claim claim : own.all()) {
@@ -80,12 +80,12 @@ record GoneNamesState(GoneLedger ledger, Optional<GoneNames> names, GoneEvents e
             if (since.isEmpty() && !unseen) {
                 present.add(claim.id());
             } else if (claim.isShared()) {
-                lacking.put(OfferedName.of(claim), since.orElse(claim.since()));
+                lacking.put(StoredClaimKey.of(claim), since.orElse(claim.since()));
             }
         }
         before.all().stream()
                 .filter(claim -> claim.isPassed() && claim.isShared() && !present.contains(claim.id()))
-                .forEach(claim -> lacking.put(OfferedName.of(claim), now));
+                .forEach(claim -> lacking.put(StoredClaimKey.of(claim), now));
         Set<String> awaited = names.map(gone -> gone.faults(self)).orElseGet(() -> ledger.waiting(self));
         return new OwnMissingNames(lacking, present, docker, asksDocker, awaited);
     }
@@ -94,7 +94,7 @@ record GoneNamesState(GoneLedger ledger, Optional<GoneNames> names, GoneEvents e
     long expired(Instant now) {
         long missing = names.stream()
                 .flatMap(known -> known.all().stream())
-                .filter(gone -> StoppedClaims.isOver(gone.missing().since(), now))
+                .filter(gone -> StoppedClaimRetention.isOver(gone.missing().since(), now))
                 .count();
         return missing
                 + (ledger.forgotten().isEmpty()

@@ -13,24 +13,25 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.docker.LabelRequests;
+import org.bolabaden.outrider.fleet.docker.LabelClaims;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.holder.FleetView;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.holder.RankDecision;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
-record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
+record OfferSteps(
+        FleetFacts facts, RoutingCarryOver memory, Configuration files, Members members, RoutingStepCache steps) {
 
     private record Before(FleetClaims claims) {}
 
@@ -46,8 +47,8 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                 .claims();
     }
 
-    OwnClaims own(Optional<OwnNames> names) {
-        StoppedClaims stopped = stopped();
+    OwnClaims own(Optional<LocalSniClaims> names) {
+        StoppedClaimRetention stopped = stopped();
         LocalRouteOffers routes = memory.own
                 .traefik()
                 .after(facts.own().traefik(), files, resolved(), facts.links().links(), stopped)
@@ -67,14 +68,14 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         return files.registry()
                 .discovery()
                 .belowPatterns(facts.own().docker().flatMap(NodeContainers::states).stream()
-                        .flatMap(states -> new LabelRequests(states.byRequest().keySet()).hosts()));
+                        .flatMap(states -> new LabelClaims(states.byRequest().keySet()).hosts()));
     }
 
-    Optional<OwnNames> ownNames() {
+    Optional<LocalSniClaims> ownNames() {
         return facts.own()
                 .traefik()
                 .map(reading -> steps.of(
-                        OwnNames.class,
+                        LocalSniClaims.class,
                         List.of(reading.config(), reading.version(), reading.edge(), files, resolved()),
                         () -> PassthroughNames.own(reading, files, resolved())));
     }
@@ -97,7 +98,7 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                 List.of(told.routes(), told.containers()),
                 () -> new Told(FleetClaims.of(told.routes(), told.containers())));
         return steps.of(RankedOffers.class, inputs, () -> {
-            FleetView fleet = HolderStep.view(facts, members);
+            FleetView fleet = HolderStepResult.view(facts, members);
             Stream<Rank> recalled = own.begun().isEmpty()
                     ? Stream.empty()
                     : fleet.ofEarlierRelease().stream()
@@ -109,9 +110,9 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
     }
 
     private Set<String> stoppedPassedNames(GoneLedger ledger) {
-        StoppedClaims stopped = stopped();
+        StoppedClaimRetention stopped = stopped();
         return ledger.of(members.self()).stream()
-                .filter(one -> one.name().kind() == OfferedName.Kind.PASSED
+                .filter(one -> one.name().kind() == StoredClaimKey.Kind.PASSED
                         && stopped.keeps(one.name().id(), one.since()))
                 .map(one -> one.name().id())
                 .collect(Collectors.toSet());
@@ -126,14 +127,14 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
                 nodes.add(peer);
             }
         });
-        if (own.begun().isEmpty() && own.traefik().isRead() && !Recovery.lacksContainers(facts)) {
+        if (own.begun().isEmpty() && own.traefik().isRead() && !StateLossRecovery.lacksContainers(facts)) {
             nodes.add(members.self());
         }
         return nodes;
     }
 
-    private AgeReport agesBy(NodeName peer) {
-        return facts.peers().ages().getOrDefault(peer, AgeReport.NONE);
+    private ClaimAgeReport agesBy(NodeName peer) {
+        return facts.peers().ages().getOrDefault(peer, ClaimAgeReport.NONE);
     }
 
     GoneLedger ledger(OwnClaims own, FleetClaims before) {
@@ -159,10 +160,10 @@ record OfferSteps(FleetFacts facts, RoutingMemory memory, Configuration files, M
         return files.settings().discovery().flatMap(DiscoverySettings::docker).isPresent();
     }
 
-    private StoppedClaims stopped() {
+    private StoppedClaimRetention stopped() {
         Set<String> kept = new HashSet<>(memory.gone.kept(members.self()));
         kept.addAll(memory.holders.kept());
-        return new StoppedClaims(kept, facts.now());
+        return new StoppedClaimRetention(kept, facts.now());
     }
 
     private Map<String, List<InetAddress>> resolved() {

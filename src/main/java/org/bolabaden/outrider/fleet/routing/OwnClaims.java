@@ -11,15 +11,15 @@ import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /**
- * The one memory of what this node offers by all kinds of label, with what has {@linkplain StoppedClaims stopped}. Immutable and pure.
+ * The one memory of what this node offers by all kinds of label, with what has {@linkplain StoppedClaimRetention stopped}. Immutable and pure.
  *
  * @param passed the names that are passed through, without their leases
  * @param containers the containers with Outrider's own labels
@@ -44,20 +44,20 @@ record OwnClaims(
     /** Takes what Traefik and Docker have now. Until one has answered, the claims that an earlier process knew count. */
     OwnClaims after(
             LocalRouteOffers routes,
-            Optional<OwnNames> names,
+            Optional<LocalSniClaims> names,
             Optional<List<PublishedService>> running,
-            StoppedClaims stopped) {
+            StoppedClaimRetention stopped) {
         return new OwnClaims(
                 routes,
                 names.map(found -> passed.after(found, stopped)).orElse(passed),
                 running.map(found -> containersAfter(containers, found, stopped))
                         .orElse(containers),
-                begun.filter(time -> !StoppedClaims.isOver(time, stopped.now())));
+                begun.filter(time -> !StoppedClaimRetention.isOver(time, stopped.now())));
     }
 
     /** Returns the running containers, each with the time at which it was first seen, and then the stopped ones. */
     static List<PublishedService> containersAfter(
-            List<PublishedService> last, List<PublishedService> running, StoppedClaims stopped) {
+            List<PublishedService> last, List<PublishedService> running, StoppedClaimRetention stopped) {
         Function<PublishedService, Stream<PublishedService>> earlier = sameAmong(last);
         Function<PublishedService, Stream<PublishedService>> present = sameAmong(running);
         Instant now = stopped.now();
@@ -70,7 +70,8 @@ record OwnClaims(
                         last.stream()
                                 .filter(old -> present.apply(old).noneMatch(one -> one.published() == old.published()))
                                 .filter(old -> present.apply(old).findAny().isPresent()
-                                        ? !StoppedClaims.isOver(old.gone().orElse(now), now)
+                                        ? !StoppedClaimRetention.isOver(
+                                                old.gone().orElse(now), now)
                                         : stopped.keeps(old.key(), old.gone().orElse(now)))
                                 .map(old -> old.gone(now)))
                 .toList();

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -27,7 +27,7 @@ final class OwnRouterFiles {
     }
 
     /** Returns the files of a node on which discovery is off: those that it has written before are removed. */
-    static OwnFiles none(NodeSettings settings) {
+    static PlannedAuxiliaryFiles none(NodeSettings settings) {
         OwnRouterFiles files = new OwnRouterFiles(settings);
         Stream.of(RouterFile.CHALLENGES, RouterFile.HOP, RouterFile.PASSED)
                 .forEach(file -> files.routers.put(file, Optional.empty()));
@@ -64,8 +64,8 @@ final class OwnRouterFiles {
         return this;
     }
 
-    OwnFiles with(Optional<OwnFiles.Authorities> authorities) {
-        return new OwnFiles(RouterFile.rendered(settings.templates()), routers, authorities);
+    PlannedAuxiliaryFiles with(Optional<PlannedAuxiliaryFiles.Authorities> authorities) {
+        return new PlannedAuxiliaryFiles(RouterFile.rendered(settings.templates()), routers, authorities);
     }
 
     private void keep(OwnRouters wanted) {

@@ -13,9 +13,9 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.FleetPart;
+import org.bolabaden.outrider.plan.FleetPlanExtension;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
@@ -34,15 +34,15 @@ public record PlannedRouting(
         NameTable names,
         List<PassthroughService> passed,
         List<Relay> relays,
-        OwnFiles files,
+        PlannedAuxiliaryFiles files,
         boolean awaitsNodes,
         boolean recovering,
         GoneNames gone)
-        implements FleetPart {
+        implements FleetPlanExtension {
 
     /** The routing of a plan that is made without a routing decision. */
-    public static final PlannedRouting NONE =
-            new PlannedRouting(NameTable.EMPTY, List.of(), List.of(), OwnFiles.NONE, false, false, GoneNames.NONE);
+    public static final PlannedRouting NONE = new PlannedRouting(
+            NameTable.EMPTY, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneNames.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {
@@ -79,7 +79,7 @@ public record PlannedRouting(
     }
 
     /** Returns a copy with these small files. */
-    public PlannedRouting with(OwnFiles others) {
+    public PlannedRouting with(PlannedAuxiliaryFiles others) {
         return new PlannedRouting(names, passed, relays, others, awaitsNodes, recovering, gone);
     }
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
-import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.Rank;
 
@@ -43,12 +43,12 @@ record RankedOffers(FleetOffers all, List<Rank> ranks) {
                         .map(one::since)
                         .orElse(one))
                 .toList();
-        List<NameClaim> names = offers.passed().claims().stream()
+        List<SniClaim> names = offers.passed().claims().stream()
                 .map(one ->
                         one.with(one.standing(), since.getOrDefault(one.name().toString(), one.since())))
                 .toList();
-        List<StoppedName> stopped = offers.passed().stopped().stream()
-                .map(one -> new StoppedName(
+        List<RecentlyStoppedSni> stopped = offers.passed().stopped().stream()
+                .map(one -> new RecentlyStoppedSni(
                         one.name(),
                         one.kind(),
                         one.priority(),

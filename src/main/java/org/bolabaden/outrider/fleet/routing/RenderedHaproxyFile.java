@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.files.FileContent;
 final class RenderedHaproxyFile {
     private static final Pattern KEY = Pattern.compile("var\\(txn\\.to\\),field\\(1,/\\) -m str ([0-9a-f]{32}) ");
     private static final Pattern MARK =
-            Pattern.compile("proxy-authenticate \"" + Hops.MARK_PREFIX + "([0-9a-f]{32})\"");
+            Pattern.compile("proxy-authenticate \"" + HopHeaders.MARK_PREFIX + "([0-9a-f]{32})\"");
     private static final Pattern PORT = Pattern.compile("(?m)^ +bind \\S*:([0-9]{1,5})(?: |$)");
 
     static final RenderedHaproxyFile NONE = new RenderedHaproxyFile("");

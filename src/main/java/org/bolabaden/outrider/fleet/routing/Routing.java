@@ -24,7 +24,7 @@ public record Routing(
         PlannedRouting planned,
         OwnReport report,
         Optional<DiscoveredRouting> discovered,
-        RoutingMemory memory) {
+        RoutingCarryOver memory) {
 
     Optional<DiscoveredState> state() {
         return discovered.map(DiscoveredRouting::state);

@@ -16,15 +16,15 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
 import org.bolabaden.outrider.fleet.discovery.own.RefusedRouters;
 import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
-import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.faults.DroppedRouters;
@@ -32,18 +32,18 @@ import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.routing.names.FleetRequests;
-import org.bolabaden.outrider.fleet.routing.names.GoneRequests;
+import org.bolabaden.outrider.fleet.routing.names.ContainerWantedNames;
+import org.bolabaden.outrider.fleet.routing.names.GoneWantedNames;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
-import org.bolabaden.outrider.fleet.traefik.UserFile;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
+import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
 
@@ -53,7 +53,7 @@ import org.bolabaden.outrider.support.cause.NameFault;
  *
  * @param files the user's configuration, with the settings that this node's labels add
  */
-record RoutingResults(FleetFacts facts, Configuration files, Members members, StepResults steps) {
+record RoutingResults(FleetFacts facts, Configuration files, Members members, RoutingStepCache steps) {
 
     private record Awaited(boolean any) {}
 
@@ -70,7 +70,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
                 () -> new OwnReport(
                         routes.map(said -> said.with(passed.offers())),
                         own.containers(),
-                        AgeReport.of(own.begun(), holders.ranks(), members.self()),
+                        ClaimAgeReport.of(own.begun(), holders.ranks(), members.self()),
                         gone.report(members.self()),
                         holders));
     }
@@ -80,7 +80,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
             FleetOffers offers,
             OwnReport report,
             LabelledServices labelled,
-            NewPools pools,
+            ImplicitPoolNames pools,
             GoneLedger gone) {
         OwnersFile owners =
                 new OwnersFile(Optional.of(members.self()), facts.links().dead(), pools.told());
@@ -108,8 +108,8 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
                 List.of(files, traefik, choices, claims, owners, labelled, passed.names(), gone),
                 () -> NameTable.of(Stream.concat(
                         NameTable.written(files.registry()),
-                        new GoneRequests(gone, claims)
-                                .among(new FleetRequests(choices, owners, labelled, passed.names())
+                        new GoneWantedNames(gone, claims)
+                                .among(new ContainerWantedNames(choices, owners, labelled, passed.names())
                                         .all(claims, traefik)))));
     }
 
@@ -119,7 +119,7 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
         EntryPoints visitors = choices.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN);
         List<Container> running =
                 facts.own().docker().map(NodeContainers::running).orElse(List.of());
-        List<UserFile> provided =
+        List<UserDynamicFile> provided =
                 facts.own().traefik().map(TraefikPollResult::files).orElse(List.of());
         Function<String, List<String>> labelled = prefix -> running.stream()
                 .filter(container -> container.hasLabelBelow(prefix))
@@ -136,27 +136,28 @@ record RoutingResults(FleetFacts facts, Configuration files, Members members, St
                 .all();
     }
 
-    OwnFiles ownFiles(HopChoices choices, NodeMoves moves, SharedChallenges challenges, PassthroughRouting passed) {
+    PlannedAuxiliaryFiles ownFiles(
+            HopChoices choices, NodeAddressTransitions moves, SharedChallenges challenges, PassthroughRouting passed) {
         if (facts.recovering()) {
-            return OwnFiles.NONE;
+            return PlannedAuxiliaryFiles.NONE;
         }
         String authorities = facts.own().authorities();
         OptionalInt relayPort = facts.own().relayPort();
         return steps.of(
-                OwnFiles.class,
+                PlannedAuxiliaryFiles.class,
                 List.of(files, choices, moves.hops(), challenges, relayPort, passed, authorities),
                 () -> new OwnRouterFiles(files.settings())
                         .hop(choices.with(moves.hops()))
                         .challenges(challenges, relayPort)
                         .passed(passed)
-                        .with(NodeAuthorities.wantedCopy(files.settings(), moves.hops(), authorities)));
+                        .with(NodeCaCertificates.wantedCopy(files.settings(), moves.hops(), authorities)));
     }
 
-    boolean awaitsNodes(NodeMoves moves) {
+    boolean awaitsNodes(NodeAddressTransitions moves) {
         return steps.of(Awaited.class, List.of(files, moves, facts.peers().offers()), () -> {
                     Set<NodeName> answered = new HashSet<>(moves.offers().keySet());
                     answered.addAll(facts.peers().offers().keySet());
-                    Set<String> names = PeerEdges.names(files.settings(), files.registry(), moves.offers());
+                    Set<String> names = PeerEdgeAddressCheck.names(files.settings(), files.registry(), moves.offers());
                     return new Awaited(!answered.containsAll(members.peers())
                             || !moves.hops().resolved().keySet().containsAll(names));
                 })

@@ -24,11 +24,11 @@ import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
 import org.bolabaden.outrider.fleet.discovery.hops.LivenessTarget;
 import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.holder.CopyState;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
@@ -60,7 +60,7 @@ public final class RoutingStage implements Stage, CauseSource {
     private final EventSink events;
     private final InstantSource clock;
     private final RoutingFiles disk;
-    private final FactSources sources;
+    private final FleetFactSources sources;
     private final Worker worker;
     private final Object deciding = new Object();
     private final RoutingView view;
@@ -87,7 +87,7 @@ public final class RoutingStage implements Stage, CauseSource {
      */
     public record Inputs(
             Supplier<Configuration> files,
-            Supplier<PeerFacts> peers,
+            Supplier<LatestPeerReports> peers,
             Supplier<PeerReachability> contact,
             Supplier<Drains> drains,
             Function<Routing, Map<CopyState.Of, CopyState>> checked,
@@ -122,9 +122,10 @@ public final class RoutingStage implements Stage, CauseSource {
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.disk = new RoutingFiles(inputs.stateDirectory(), events);
-        this.sources = new FactSources(inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
+        this.sources =
+                new FleetFactSources(inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new RoutingView(this::routing, sources);
-        RoutingMemory memory = RoutingMemory.of(
+        RoutingCarryOver memory = RoutingCarryOver.of(
                 disk.last(),
                 inputs.files().get(),
                 sources.rendered.mark().orElseGet(HopSecret::random),
@@ -211,7 +212,7 @@ public final class RoutingStage implements Stage, CauseSource {
         }
     }
 
-    private Routing decide(RoutingMemory memory) {
+    private Routing decide(RoutingCarryOver memory) {
         synchronized (deciding) {
             Routing before = routing.get();
             Map<CopyState.Of, CopyState> checked = inputs.checked().apply(before);
@@ -305,7 +306,7 @@ public final class RoutingStage implements Stage, CauseSource {
         return view.labelFaults();
     }
 
-    public List<WatchedBackend> watched() {
+    public List<DiscoveredBackend> watched() {
         return view.watched();
     }
 

@@ -14,32 +14,32 @@ import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.support.cause.NameFault;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /** Answers other stages' questions from the last routing decision. Thread-safe, and never blocks. */
 public final class RoutingView {
 
     private final Supplier<Routing> routing;
-    private final FactSources sources;
-    private final LastResult<DiscoveryStatus> status = new LastResult<>();
-    private final LastResult<ServiceContainers> serviceContainers = new LastResult<>();
+    private final FleetFactSources sources;
+    private final MemoizedResult<DiscoveryStatus> status = new MemoizedResult<>();
+    private final MemoizedResult<ServiceContainers> serviceContainers = new MemoizedResult<>();
 
-    RoutingView(Supplier<Routing> routing, FactSources sources) {
+    RoutingView(Supplier<Routing> routing, FleetFactSources sources) {
         this.routing = routing;
         this.sources = sources;
     }
 
     /** Returns the discovered backends for which the user wrote no check. */
-    public List<WatchedBackend> watched() {
+    public List<DiscoveredBackend> watched() {
         return routing.get().state().map(DiscoveredState::watched).orElse(List.of());
     }
 
     /** Returns all discovered backends. */
-    public List<WatchedBackend> copies() {
+    public List<DiscoveredBackend> copies() {
         return routing.get().state().map(DiscoveredState::copies).orElse(List.of());
     }
 
@@ -63,7 +63,7 @@ public final class RoutingView {
         return routing.get()
                 .discovered()
                 .map(DiscoveredRouting::facts)
-                .filter(facts -> facts.recovering() && Recovery.lacksContainers(facts))
+                .filter(facts -> facts.recovering() && StateLossRecovery.lacksContainers(facts))
                 .isPresent();
     }
 

@@ -9,17 +9,17 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.ClaimingContainers;
 import org.bolabaden.outrider.fleet.docker.CopyContainer;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.gone.FleetCopy;
+import org.bolabaden.outrider.fleet.gone.RoutedClaim;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
 public record ServiceContainers(Map<String, List<CopyContainer>> byService) {
     public static final ServiceContainers NONE = new ServiceContainers(Map.of());
 
     /** Finds the containers of this node's offers. A refused container stands behind no copy. */
-    static ServiceContainers of(List<FleetCopy> own, NodeContainers docker) {
+    static ServiceContainers of(List<RoutedClaim> own, NodeContainers docker) {
         ClaimingContainers asking = new ClaimingContainers(docker);
         Map<String, List<CopyContainer>> found = new HashMap<>();
-        for (FleetCopy copy : own) {
+        for (RoutedClaim copy : own) {
             copy.service()
                     .filter(_ -> !copy.refused())
                     .ifPresent(service -> found.computeIfAbsent(service.value(), _ -> new ArrayList<>())

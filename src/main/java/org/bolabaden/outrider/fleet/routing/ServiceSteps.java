@@ -12,37 +12,42 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeMoves;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
-import org.bolabaden.outrider.fleet.discovery.passthrough.OwnNames;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
-import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneDecision;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
-import org.bolabaden.outrider.fleet.routing.services.FleetCopies;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.fleet.routing.services.RoutedClaims;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /** The steps of {@link FleetRouting} that let the claims compete, and make services of the winners. Pure. */
-record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files, Members members, StepResults steps) {
+record ServiceSteps(
+        FleetFacts facts, RoutingCarryOver memory, Configuration files, Members members, RoutingStepCache steps) {
 
     private record Passed(List<PassthroughService> services) {}
 
     HostOwners owners(
-            HopChoices choices, FleetClaims claims, NodeStates nodes, GoneLedger ledger, ElectionOutcome holdings) {
+            HopChoices choices,
+            FleetClaims claims,
+            DeadAndRenamedNodes nodes,
+            GoneLedger ledger,
+            ElectionOutcome holdings) {
         long forgotten = claims.forgotten(facts.now());
         return steps.of(
                 HostOwners.class,
@@ -51,7 +56,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
     }
 
     LabelledServices labelled(FleetOffers offers, HostOwners owners, ElectionOutcome holdings, GoneLedger ledger) {
-        KnownContainers known = KnownContainers.binding(
+        SavedContainersFile known = SavedContainersFile.binding(
                 offers.containers(), memory.ports, facts.own().freePorts());
         return steps.of(
                 LabelledServices.class,
@@ -62,7 +67,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
 
     DiscoveredState state(
             LabelledServices labelled,
-            NodeMoves moves,
+            NodeAddressTransitions moves,
             HopChoices choices,
             HostOwners owners,
             LocalRouteOffers own,
@@ -79,7 +84,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
     }
 
     PassthroughRouting passed(
-            Optional<OwnNames> ownNames,
+            Optional<LocalSniClaims> ownNames,
             FleetOffers offers,
             HostOwners owners,
             LabelledServices labelled,
@@ -106,7 +111,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                     // services.yaml.
                     boolean taken = ranked.claims().stream()
                             .anyMatch(claim -> labelled.hasService(claim.name().host()));
-                    Optional<OwnNames> names = taken
+                    Optional<LocalSniClaims> names = taken
                             ? facts.own()
                                     .traefik()
                                     .map(reading -> PassthroughNames.own(
@@ -153,7 +158,7 @@ record ServiceSteps(FleetFacts facts, RoutingMemory memory, Configuration files,
                 GoneDecision.class,
                 inputs,
                 () -> GoneDecision.of(
-                        new FleetCopies(state, owners, labelled, passed, holdings)
+                        new RoutedClaims(state, owners, labelled, passed, holdings)
                                 .input(claims, files.registry(), facts.drains(), unanswered),
                         ledger,
                         before,

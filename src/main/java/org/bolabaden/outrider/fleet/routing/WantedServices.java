@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -50,7 +50,7 @@ public final class WantedServices {
         return plan.with(services).with(routing.with(passed));
     }
 
-    private static ServicePlan withoutBackends(ServiceName name, OfferedName gone) {
+    private static ServicePlan withoutBackends(ServiceName name, StoredClaimKey gone) {
         Service service = gone.port() == 0
                 ? Service.ofContainers(name, Section.HTTP, OptionalInt.empty(), List.of(), Copies.UNSAID)
                 : Service.ofContainers(name, Section.TCP, OptionalInt.of(gone.port()), List.of(), Copies.UNSAID);

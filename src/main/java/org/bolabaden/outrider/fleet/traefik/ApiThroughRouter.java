@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.ApiConnection.Address;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.AnyCertificate;
+import org.bolabaden.outrider.support.tls.TrustAllManager;
 
 /** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
 final class ApiThroughRouter {
@@ -112,7 +112,7 @@ final class ApiThroughRouter {
 
     private Optional<TraefikApi> attempt(Address address, List<IOException> failures) throws IOException {
         if (tls.isEmpty()) {
-            tls = Optional.of(AnyCertificate.sockets());
+            tls = Optional.of(TrustAllManager.sockets());
         }
         TraefikApi api = new TraefikApi(address.url(), Optional.of(new ApiConnection(address, key, tls.get())));
         try {

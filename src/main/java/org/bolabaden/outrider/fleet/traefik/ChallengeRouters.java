@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.traefik;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -43,7 +43,8 @@ public record ChallengeRouters(List<String> entryPoints, Endpoint relay, boolean
     @Override
     public String text() {
         String header = oldRules ? "Headers" : "Header";
-        String ofNode = marked ? " && " + header + "Regexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)" : "";
+        String ofNode =
+                marked ? " && " + header + "Regexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)" : "";
         String path = "PathPrefix(`" + PATH + "`) && ";
         String ofVisitor = path + "!(" + header + "Regexp(`" + HEADER + "`, `.`)" + ofNode + ")";
         String ofOutrider = path + header + "(`" + HEADER + "`, `" + OF_TRAEFIK + "`)" + ofNode;

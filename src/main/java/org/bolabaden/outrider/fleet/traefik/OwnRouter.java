@@ -3,10 +3,10 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 
 /**
  * A router in one of Outrider's {@link RouterFile}s. It cannot be made with a name that a label could have, or with a pattern that
@@ -71,7 +71,7 @@ final class OwnRouter {
      * routers in force, and makes no resolver order a certificate. It needs {@link #inNewSyntax}.
      */
     static String hostByPattern(String host) {
-        return UnnamedHosts.pattern(host);
+        return HostHidingRuleRewriter.pattern(host);
     }
 
     OwnRouter withTls() {

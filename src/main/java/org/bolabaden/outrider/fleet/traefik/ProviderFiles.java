@@ -38,7 +38,7 @@ public final class ProviderFiles {
 
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;
-    private List<UserFile> each = List.of();
+    private List<UserDynamicFile> each = List.of();
 
     /**
      * Returns the configuration that the user's files define now. They are parsed again only if one has changed.
@@ -58,14 +58,14 @@ public final class ProviderFiles {
             config = parsed.values().stream().reduce(TraefikConfig.EMPTY, TraefikConfig::with);
             each = parsed.entrySet().stream()
                     .flatMap(file -> now.getOrDefault(file.getKey(), Optional.empty()).stream()
-                            .map(text -> UserFile.of(file.getKey(), text, file.getValue())))
+                            .map(text -> UserDynamicFile.of(file.getKey(), text, file.getValue())))
                     .toList();
         }
         return config;
     }
 
     /** Returns the files of the last reading that could be opened. */
-    List<UserFile> each() {
+    List<UserDynamicFile> each() {
         return each;
     }
 

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** Traefik's counters of the user's routers. A router that Traefik has split by entry point counts as one, under its short name. */
 public final class RouterCounts implements Supplier<Optional<Map<String, ResponseCounts>>> {
     private final TraefikMetrics metrics;
     private final TraefikPoller poller;
-    private final LastResult<Map<String, ResponseCounts>> summed = new LastResult<>();
+    private final MemoizedResult<Map<String, ResponseCounts>> summed = new MemoizedResult<>();
 
     public RouterCounts(TraefikMetrics metrics, TraefikPoller poller) {
         this.metrics = metrics;
@@ -29,7 +29,7 @@ public final class RouterCounts implements Supplier<Optional<Map<String, Respons
                         poller.running().map(config -> summed.of(List.of(counts, config), () -> sum(counts, config))));
     }
 
-    private static Map<String, ResponseCounts> sum(RouterResults counts, TraefikConfig config) {
+    private static Map<String, ResponseCounts> sum(RouterStatusCounts counts, TraefikConfig config) {
         Map<String, ResponseCounts> sums = new HashMap<>();
         counts.ofRouters().forEach((series, counted) -> {
             Router router = config.http().routers().get(series.router());

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.PrometheusText.Sample;
+import org.bolabaden.outrider.fleet.traefik.PrometheusTextParser.Sample;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 
@@ -23,9 +23,9 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
     private static final Set<String> WANTED = Set.of(REQUESTS, SECONDS, RESPONSES);
 
-    /** The metrics that this class and {@link TraefikRequests} use. They stay the same while no visitor comes. */
-    static final Set<String> RELEVANT =
-            Stream.concat(WANTED.stream(), TraefikRequests.METRICS.stream()).collect(Collectors.toUnmodifiableSet());
+    /** The metrics that this class and {@link TraefikRequestCounts} use. They stay the same while no visitor comes. */
+    static final Set<String> RELEVANT = Stream.concat(WANTED.stream(), TraefikRequestCounts.METRICS.stream())
+            .collect(Collectors.toUnmodifiableSet());
 
     // Rendered files reach Traefik through its file provider.
     private static final String PROVIDER = "@file";
@@ -71,7 +71,7 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
     static TraefikCounters read(String text) {
         Map<String, OfService> counted = new HashMap<>();
         Map<String, ResponseCounts> responses = new HashMap<>();
-        PrometheusText.read(text, WANTED, sample -> {
+        PrometheusTextParser.read(text, WANTED, sample -> {
             service(sample.label("service"))
                     .ifPresent(name -> counted.put(
                             name, counted.getOrDefault(name, OfService.NONE).with(sample)));

@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import org.bolabaden.outrider.support.files.ComparingOutputStream;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Fetches Traefik's metrics and the answers of its API, at most 32 MiB at once and within some seconds. */
 final class TraefikHttp {
@@ -108,7 +108,7 @@ final class TraefikHttp {
             throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(HostRoots.sockets());
+            secure.setSSLSocketFactory(SystemTrustManager.sockets());
         }
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);

@@ -60,7 +60,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final long startMillis = System.currentTimeMillis();
 
     // The next two fields are guarded by this object's lock.
-    private final ProxyCounterTotals<TraefikSeries> growth = new ProxyCounterTotals<>();
+    private final ProxyCounterTotals<TraefikMetricKey> growth = new ProxyCounterTotals<>();
     private boolean readSinceTaken;
 
     private int failures;
@@ -73,7 +73,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
     private final Published<Optional<Map<String, ResponseCounts>>> responses = new Published<>(Optional.empty());
-    private final Published<RouterResults> results = new Published<>(RouterResults.NONE);
+    private final Published<RouterStatusCounts> results = new Published<>(RouterStatusCounts.NONE);
 
     /**
      * One reading of Traefik's counters.
@@ -182,8 +182,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
 
     /** Reads a page that differs from the last one. */
     private TraefikCounters read(String page) {
-        TraefikRequests requests = TraefikRequests.read(page);
-        results.set(RouterResults.read(page));
+        TraefikRequestCounts requests = TraefikRequestCounts.read(page);
+        results.set(RouterStatusCounts.read(page));
         changedAt = System.nanoTime();
         synchronized (this) {
             growth.see(requests.startMillis(), requests.startMillis() > startMillis, requests.counters());
@@ -255,13 +255,13 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     }
 
     /** Returns the statuses of the last reading; the same object until a counter changes. */
-    public RouterResults results() {
+    public RouterStatusCounts results() {
         return results.get();
     }
 
     /** Returns the {@link #results}, or empty while the metrics cannot be read. */
-    Optional<RouterResults> presentResults() {
-        RouterResults now = results.get();
+    Optional<RouterStatusCounts> presentResults() {
+        RouterStatusCounts now = results.get();
         return Optional.ofNullable(last).map(_ -> now);
     }
 
@@ -290,7 +290,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     }
 
     /** Returns how much Traefik's counters have grown since the last call; empty if they were not read since. */
-    public synchronized Optional<Map<TraefikSeries, RequestCounts>> takeGrowth() {
+    public synchronized Optional<Map<TraefikMetricKey, RequestCounts>> takeGrowth() {
         boolean read = readSinceTaken;
         readSinceTaken = false;
         return read ? Optional.of(growth.take()) : Optional.empty();

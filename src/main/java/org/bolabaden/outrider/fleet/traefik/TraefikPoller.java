@@ -158,7 +158,7 @@ public final class TraefikPoller implements Stage {
     }
 
     /** Returns the user's files of the last reading. Only a listener of this poller may call it. */
-    public List<UserFile> userFiles() {
+    public List<UserDynamicFile> userFiles() {
         return reader.userFiles();
     }
 
@@ -226,7 +226,9 @@ public final class TraefikPoller implements Stage {
         }
         if (writesForTraefik(settings)) {
             reader.read(
-                    settings, Optional.empty(), ApiSearch.configured(settings).isPresent());
+                    settings,
+                    Optional.empty(),
+                    TraefikApiLocator.configured(settings).isPresent());
         } else {
             health.clear();
         }
@@ -315,7 +317,7 @@ public final class TraefikPoller implements Stage {
     private static boolean discovers(NodeSettings settings) {
         return settings.discovery()
                 .filter(wanted -> wanted.docker().isEmpty()
-                        || ApiSearch.configured(settings).isPresent()
+                        || TraefikApiLocator.configured(settings).isPresent()
                         || !ProviderFiles.rendered(settings.templates()).isEmpty())
                 .isPresent();
     }

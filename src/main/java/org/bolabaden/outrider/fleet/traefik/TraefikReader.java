@@ -12,15 +12,15 @@ import org.bolabaden.outrider.support.observe.Published;
 
 /** Reads the user's files and Traefik's API into snapshots. While the API fails, its last answer counts. Not thread-safe. */
 final class TraefikReader {
-    private final ApiSearch search;
+    private final TraefikApiLocator search;
     private final ProviderFiles files = new ProviderFiles();
-    private final TraefikLists lists = new TraefikLists();
+    private final TraefikApiListReader lists = new TraefikApiListReader();
     private final ApiHealth health;
     private final Published<TraefikSnapshot> last = new Published<>(TraefikSnapshot.NOTHING);
     private Optional<JsonNode> counts = Optional.empty();
 
     TraefikReader(ApiHealth health, RouterWriter writer) {
-        this.search = new ApiSearch(writer);
+        this.search = new TraefikApiLocator(writer);
         this.health = health;
     }
 
@@ -28,7 +28,7 @@ final class TraefikReader {
         return last.get();
     }
 
-    List<UserFile> userFiles() {
+    List<UserDynamicFile> userFiles() {
         return files.each();
     }
 
@@ -54,7 +54,7 @@ final class TraefikReader {
         TraefikSnapshot before = last.get();
         counts = Optional.empty();
         if (edge.isEmpty()
-                && ApiSearch.configured(settings)
+                && TraefikApiLocator.configured(settings)
                         .or(() -> TraefikApi.address(settings.traefik()))
                         .isEmpty()) {
             last.set(new TraefikSnapshot(provided, Optional.empty(), Optional.empty()));
@@ -65,7 +65,7 @@ final class TraefikReader {
             last.set(search.read(
                     settings,
                     edge,
-                    ApiHeaders.of(provided),
+                    ApiKeyLookup.of(provided),
                     api -> read(api, settings, provided),
                     status ->
                             EntryPointRefusal.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
@@ -73,7 +73,7 @@ final class TraefikReader {
             if (edge.isPresent()) {
                 confineOwnRouter(settings);
             }
-        } catch (ApiSearch.NotFoundException failed) {
+        } catch (TraefikApiLocator.NotFoundException failed) {
             last.set(new TraefikSnapshot(provided, before.running(), before.version()));
             report(failed, edge.isPresent(), required);
         }
@@ -98,7 +98,7 @@ final class TraefikReader {
         return new TraefikSnapshot(provided, Optional.of(running.withTlsOptionsOf(provided)), version);
     }
 
-    private void report(ApiSearch.NotFoundException failed, boolean discovery, boolean required) {
+    private void report(TraefikApiLocator.NotFoundException failed, boolean discovery, boolean required) {
         String why = String.valueOf(failed.getMessage());
         if (failed.timedOut() && health.isSlow()) {
             health.answered();

@@ -23,7 +23,7 @@ public record TraefikSnapshot(TraefikConfig files, Optional<TraefikConfig> runni
                     settings,
                     Optional.empty(),
                     settings.discovery().isEmpty()
-                            || ApiSearch.configured(settings).isPresent());
+                            || TraefikApiLocator.configured(settings).isPresent());
         }
         return reader.snapshot();
     }

@@ -16,7 +16,7 @@ final class UnfinishedRequests {
 
     static boolean areNone(String page, Set<String> services) {
         Map<String, Double> unfinished = new HashMap<>();
-        PrometheusText.read(
+        PrometheusTextParser.read(
                 page,
                 METRICS,
                 sample -> unfinished.merge(

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.TlsHelloProbe;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -22,16 +22,15 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * for them. Not thread-safe.
  */
 final class BackendsByEdge {
-    private static final ProbeAdvice HANGS =
-            new ProbeAdvice.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
+    private static final ProbeNeed HANGS = new ProbeNeed.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT));
 
     /** For each edge that has failed two greetings in a row, whether it still takes connections. */
     private final Map<Endpoint, Boolean> failing = new HashMap<>();
 
-    private Map<Endpoint, List<WatchedBackend>> names = Map.of();
+    private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
 
     /** Sets the discovered backends to watch, and returns one greeting for each Traefik through which they go. */
-    Map<Endpoint, TlsHelloProbe> follow(List<WatchedBackend> all) {
+    Map<Endpoint, TlsHelloProbe> follow(List<DiscoveredBackend> all) {
         names = all.stream()
                 .collect(Collectors.groupingBy(name -> name.backend().address()));
         failing.keySet().retainAll(names.keySet());
@@ -50,7 +49,7 @@ final class BackendsByEdge {
                 timeout);
     }
 
-    List<WatchedBackend> names(Endpoint edge) {
+    List<DiscoveredBackend> names(Endpoint edge) {
         return names.getOrDefault(edge, List.of());
     }
 
@@ -67,12 +66,12 @@ final class BackendsByEdge {
      * lost packet, they are only those with a twin. An edge that takes connections and does not answer may be
      * overloaded, so its first failure brings on no check.
      */
-    List<WatchedBackend> seen(Endpoint edge, CheckStreak greetings) {
+    List<DiscoveredBackend> seen(Endpoint edge, CheckStreak greetings) {
         boolean unanswered = isUnanswered(greetings);
         if (greetings.failures() == 1) {
             return unanswered
                     ? List.of()
-                    : names(edge).stream().filter(WatchedBackend::twin).toList();
+                    : names(edge).stream().filter(DiscoveredBackend::twin).toList();
         }
         boolean turned = greetings.passes()
                 ? failing.remove(edge) != null
@@ -93,16 +92,16 @@ final class BackendsByEdge {
      *
      * @param promptTwin tells whether the edge of another copy answers in time
      */
-    static ProbeAdvice advice(CheckStreak greetings, ProbeAdvice ofOwner, EdgeBudget edge, BooleanSupplier promptTwin) {
-        if (greetings.passes() || ofOwner instanceof ProbeAdvice.Dead) {
+    static ProbeNeed advice(CheckStreak greetings, ProbeNeed ofOwner, EdgeBudget edge, BooleanSupplier promptTwin) {
+        if (greetings.passes() || ofOwner instanceof ProbeNeed.Dead) {
             return ofOwner;
         }
         if (!greetings.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)) {
-            return ProbeAdvice.ASK;
+            return ProbeNeed.ASK;
         }
         if (greetings.failures() == 1 || (edge.answersLate() && !promptTwin.getAsBoolean())) {
             return ofOwner;
         }
-        return greetings.everPassed() || edge.speed() != EdgeLatency.PROMPT ? HANGS : ProbeAdvice.ASK;
+        return greetings.everPassed() || edge.speed() != EdgeLatency.PROMPT ? HANGS : ProbeNeed.ASK;
     }
 }

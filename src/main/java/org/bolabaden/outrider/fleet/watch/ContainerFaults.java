@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
 
     NameFault fault() {
-        WatchedBackend name = symptom.name();
+        DiscoveredBackend name = symptom.name();
         boolean failsUnseen = symptom.kind() == ContainerSymptom.Kind.NO_TLS;
         return new NameFault(
                 OfferedRoute.hostOf(name.route()),

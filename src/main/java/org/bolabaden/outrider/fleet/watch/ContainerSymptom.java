@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
  * What the checks of a container on this node show, if it does not serve. The request through Traefik says that something is wrong, and
  * the connection to the container's port says what. Immutable and pure.
  */
-record ContainerSymptom(Kind kind, WatchedBackend name, OwnContainer container) {
+record ContainerSymptom(Kind kind, DiscoveredBackend name, OwnContainer container) {
 
     private static final int SERVER_ERROR = 500;
     private static final int BAD_GATEWAY = 502;
@@ -42,7 +42,7 @@ record ContainerSymptom(Kind kind, WatchedBackend name, OwnContainer container) 
 
     /** Returns the symptom of a container after a check; empty if it serves, or if the checks do not show why it does not. */
     static Optional<ContainerSymptom> of(
-            WatchedBackend name, BackendHealth health, Function<Endpoint, CheckStreak> ports) {
+            DiscoveredBackend name, BackendHealth health, Function<Endpoint, CheckStreak> ports) {
         return name.container()
                 .filter(own -> own.kind() == OwnContainer.Kind.SERVERS)
                 .flatMap(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 
 /**
@@ -20,8 +20,9 @@ record EarlyChecks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
      * Checks discovered containers that seem to have failed. If only a few of them have a twin that could take over,
      * those get all the checks for a verdict at once. The others are checked soon.
      */
-    void suspect(List<WatchedBackend> names) {
-        List<WatchedBackend> twins = names.stream().filter(WatchedBackend::twin).toList();
+    void suspect(List<DiscoveredBackend> names) {
+        List<DiscoveredBackend> twins =
+                names.stream().filter(DiscoveredBackend::twin).toList();
         if (twins.size() <= FEW) {
             twins.forEach(
                     name -> engine.suspect(name.backend().id(), settings.consecutiveFailures(), settings.succession()));
@@ -35,14 +36,14 @@ record EarlyChecks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
      * Makes the health checks of these discovered backends due soon. The request may still be skipped if the cheaper
      * checks of the owner's Traefik and the container's ports tell the result.
      */
-    void soon(List<WatchedBackend> names) {
+    void soon(List<DiscoveredBackend> names) {
         if (!names.isEmpty()) {
             engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));
         }
     }
 
     /** Checks the copies whose condition has changed, and their ports. */
-    void atOnce(List<WatchedBackend> copies) {
+    void atOnce(List<DiscoveredBackend> copies) {
         engine.within(
                 copies.stream()
                         .flatMap(copy -> Stream.concat(

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.links.UnlistedBackend;
+import org.bolabaden.outrider.fleet.discovery.links.ProbeOnlyBackend;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -26,11 +26,11 @@ final class OwnContainers {
     static final ServiceName SERVICE = new ServiceName("port.outrider.invalid");
 
     private final Map<Endpoint, CheckStreak> streaks = new HashMap<>();
-    private final Map<BackendId, SleepDetector> sleeps = new HashMap<>();
-    private Map<Endpoint, List<WatchedBackend>> names = Map.of();
+    private final Map<BackendId, ScaleToZeroDetector> sleeps = new HashMap<>();
+    private Map<Endpoint, List<DiscoveredBackend>> names = Map.of();
 
     /** Watches the ports of these containers from now on, and returns the checks that this needs. */
-    Stream<Backend> follow(List<WatchedBackend> all) {
+    Stream<Backend> follow(List<DiscoveredBackend> all) {
         names = all.stream()
                 .flatMap(name -> ports(name).stream().map(port -> Map.entry(port, name)))
                 .collect(Collectors.groupingBy(
@@ -42,11 +42,11 @@ final class OwnContainers {
     }
 
     /** A check from services.yaml tells of one container, but cannot choose among replicas. */
-    static boolean needsPorts(WatchedBackend name) {
+    static boolean needsPorts(DiscoveredBackend name) {
         return name.hasDefaultCheck() || (name.twin() && ports(name).size() > 1);
     }
 
-    static List<Endpoint> ports(WatchedBackend name) {
+    static List<Endpoint> ports(DiscoveredBackend name) {
         return name.container().map(OwnContainer::ports).orElse(List.of());
     }
 
@@ -54,13 +54,13 @@ final class OwnContainers {
      * Creates the TCP check of a local container's port. It runs twice as often if a twin could take over, since other
      * nodes need a moment to learn of a failure.
      */
-    private static Backend check(Endpoint port, List<WatchedBackend> behind) {
+    private static Backend check(Endpoint port, List<DiscoveredBackend> behind) {
         Backend first = behind.getFirst().backend();
         Check.Schedule usual = first.check().schedule();
-        boolean closely = behind.stream().anyMatch(WatchedBackend::twin)
+        boolean closely = behind.stream().anyMatch(DiscoveredBackend::twin)
                 && usual.interval().compareTo(Duration.ofSeconds(1)) >= 0;
         Duration interval = closely ? usual.interval().dividedBy(2) : usual.interval();
-        return UnlistedBackend.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
+        return ProbeOnlyBackend.of(SERVICE, port, new Check.Tcp(new Check.Schedule(interval, usual.timeout())));
     }
 
     CheckStreak streak(Endpoint port) {
@@ -68,7 +68,7 @@ final class OwnContainers {
     }
 
     /** Returns the results of those ports of the name that are checked. */
-    Map<Endpoint, CheckStreak> streaks(WatchedBackend name) {
+    Map<Endpoint, CheckStreak> streaks(DiscoveredBackend name) {
         return ports(name).stream().filter(names::containsKey).collect(Collectors.toMap(port -> port, this::streak));
     }
 
@@ -76,19 +76,19 @@ final class OwnContainers {
         return behind(port).stream().map(name -> name.backend().id()).toList();
     }
 
-    private List<WatchedBackend> behind(Endpoint port) {
+    private List<DiscoveredBackend> behind(Endpoint port) {
         return names.getOrDefault(port, List.of());
     }
 
     /** Records the result of a port's check, and returns the names whose advice has changed. */
-    List<WatchedBackend> seen(Endpoint port, ProbeResult result) {
-        List<WatchedBackend> behind = behind(port);
+    List<DiscoveredBackend> seen(Endpoint port, ProbeResult result) {
+        List<DiscoveredBackend> behind = behind(port);
         if (result.passed() && streak(port).passes()) {
             // One open port makes a container well, so a port that stays open changes no advice.
             remember(port, result, behind);
             return List.of();
         }
-        List<ProbeAdvice> before = behind.stream().map(this::advice).toList();
+        List<ProbeNeed> before = behind.stream().map(this::advice).toList();
         remember(port, result, behind);
         return IntStream.range(0, behind.size())
                 .filter(at -> !advice(behind.get(at)).equals(before.get(at)))
@@ -96,20 +96,20 @@ final class OwnContainers {
                 .toList();
     }
 
-    private void remember(Endpoint port, ProbeResult result, List<WatchedBackend> behind) {
+    private void remember(Endpoint port, ProbeResult result, List<DiscoveredBackend> behind) {
         if (!behind.isEmpty()) {
             streaks.put(port, streak(port).after(result));
         }
         behind.forEach(name -> change(name, sleep -> sleep.afterPort(result)));
     }
 
-    ProbeAdvice advice(WatchedBackend name) {
+    ProbeNeed advice(DiscoveredBackend name) {
         return name.container()
                 .map(own -> rules(name, own).advice())
-                .orElse(name.gone() ? ProbeAdvice.GONE : ProbeAdvice.ASK);
+                .orElse(name.gone() ? ProbeNeed.GONE : ProbeNeed.ASK);
     }
 
-    private PassiveContainerHealth rules(WatchedBackend name, OwnContainer own) {
+    private PassiveContainerHealth rules(DiscoveredBackend name, OwnContainer own) {
         return new PassiveContainerHealth(
                 name.isAsked() ? own : own.shielded(),
                 own.ports().stream().map(this::streak).toList(),
@@ -117,9 +117,9 @@ final class OwnContainers {
     }
 
     /** Records that a request for the name is being sent. */
-    void asking(WatchedBackend name) {
+    void asking(DiscoveredBackend name) {
         if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
-            change(name, SleepDetector::asked);
+            change(name, ScaleToZeroDetector::asked);
         }
     }
 
@@ -127,40 +127,40 @@ final class OwnContainers {
      * Records a request's result. Returns true if the ports must now show whether the request has started the
      * container.
      */
-    boolean answered(WatchedBackend name, ProbeResult result) {
+    boolean answered(DiscoveredBackend name, ProbeResult result) {
         change(
                 name,
                 sleep -> result.status() / 100 == 2 && maySleepUnseen(name)
-                        ? SleepDetector.SLEEPS
+                        ? ScaleToZeroDetector.SLEEPS
                         : sleep.afterRequest(result));
         if (ports(name).isEmpty()) {
             // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
             // the request woke it.
-            change(name, sleep -> sleep.step() == SleepDetector.Step.ANSWERED ? SleepDetector.DEAD : sleep);
+            change(name, sleep -> sleep.step() == ScaleToZeroDetector.Step.ANSWERED ? ScaleToZeroDetector.DEAD : sleep);
         }
-        return sleep(name).step() == SleepDetector.Step.ANSWERED;
+        return sleep(name).step() == ScaleToZeroDetector.Step.ANSWERED;
     }
 
     /**
      * A middleware that lets Outrider in is no login, so it may well be one that starts the application. Its port may then close without
      * a request to find out why, unless a twin waits to take over, or Docker has the container running.
      */
-    private static boolean maySleepUnseen(WatchedBackend name) {
+    private static boolean maySleepUnseen(DiscoveredBackend name) {
         return !name.twin()
                 && name.container()
                         .filter(own -> own.service().endsWith("@" + LabelAdapter.PROVIDER))
                         .isEmpty();
     }
 
-    boolean sleeps(WatchedBackend name) {
+    boolean sleeps(DiscoveredBackend name) {
         return sleep(name).sleeps();
     }
 
-    private SleepDetector sleep(WatchedBackend name) {
-        return sleeps.getOrDefault(name.backend().id(), SleepDetector.UNKNOWN);
+    private ScaleToZeroDetector sleep(DiscoveredBackend name) {
+        return sleeps.getOrDefault(name.backend().id(), ScaleToZeroDetector.UNKNOWN);
     }
 
-    private void change(WatchedBackend name, UnaryOperator<SleepDetector> step) {
+    private void change(DiscoveredBackend name, UnaryOperator<ScaleToZeroDetector> step) {
         if (name.container().filter(OwnContainer::mayWake).isPresent()) {
             sleeps.put(name.backend().id(), step.apply(sleep(name)));
         }

@@ -13,15 +13,15 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param ports the recent results of the TCP checks of the container's ports
  */
-record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, SleepDetector sleep) {
+record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, ScaleToZeroDetector sleep) {
     // What Traefik answers for a service without a healthy server.
     private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
 
-    ProbeAdvice advice() {
+    ProbeNeed advice() {
         return switch (container.kind()) {
-            case INTERNAL -> ProbeAdvice.WELL;
+            case INTERNAL -> ProbeNeed.WELL;
             case UNKNOWN -> blind();
-            case SERVERS -> !isClosed() || sleep.sleeps() ? ProbeAdvice.WELL : closed();
+            case SERVERS -> !isClosed() || sleep.sleeps() ? ProbeNeed.WELL : closed();
         };
     }
 
@@ -30,7 +30,7 @@ record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, S
         return container.kind() == OwnContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
     }
 
-    private ProbeAdvice closed() {
+    private ProbeNeed closed() {
         if (!container.login()) {
             // If all ports worked once and now time out, count the container as dead without a request, for which
             // Traefik would wait 30 s. Otherwise send one: for a refused connection Traefik answers 502 at once.
@@ -38,7 +38,7 @@ record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, S
                     && ports.stream()
                             .allMatch(port ->
                                     port.everPassed() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
-            return silent ? dead() : ProbeAdvice.ASK;
+            return silent ? dead() : ProbeNeed.ASK;
         }
         // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
         // name may lead to another machine here than in Traefik's network.
@@ -46,9 +46,9 @@ record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, S
         if (!ports.stream().allMatch(port -> port.everPassed() || (byAddress && port.failedBy(Kind.REFUSED)))) {
             return blind();
         }
-        return switch (container.mayWake() ? sleep.step() : SleepDetector.Step.DEAD) {
-            case NOT_ASKED, ASKED -> ProbeAdvice.ASK;
-            case ANSWERED -> ProbeAdvice.WELL;
+        return switch (container.mayWake() ? sleep.step() : ScaleToZeroDetector.Step.DEAD) {
+            case NOT_ASKED, ASKED -> ProbeNeed.ASK;
+            case ANSWERED -> ProbeNeed.WELL;
             case DEAD -> dead();
         };
     }
@@ -57,12 +57,12 @@ record PassiveContainerHealth(OwnContainer container, List<CheckStreak> ports, S
      * Decides whether to send a check request to a container whose ports this node cannot see. A login would answer in
      * its place, so a container behind one counts as healthy without a request.
      */
-    private ProbeAdvice blind() {
-        return container.login() ? ProbeAdvice.WELL : ProbeAdvice.ASK;
+    private ProbeNeed blind() {
+        return container.login() ? ProbeNeed.WELL : ProbeNeed.ASK;
     }
 
-    private ProbeAdvice dead() {
-        return new ProbeAdvice.Dead(ports.stream()
+    private ProbeNeed dead() {
+        return new ProbeNeed.Dead(ports.stream()
                 .flatMap(port -> port.last().flatMap(ProbeResult::failure).stream())
                 .findFirst()
                 .orElse(NO_SERVER));

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 
 /** What this node tells its peers of its own copies. Each change is published. Not thread-safe. */
 final class ReportedRoutes {
@@ -38,10 +38,10 @@ final class ReportedRoutes {
         }
     }
 
-    void keepOnly(List<WatchedBackend> copies) {
+    void keepOnly(List<DiscoveredBackend> copies) {
         Set<String> own = copies.stream()
                 .filter(copy -> copy.backend().local())
-                .map(WatchedBackend::route)
+                .map(DiscoveredBackend::route)
                 .collect(Collectors.toSet());
         boolean dropped = closed.retainAll(own);
         if (healthy.retainAll(own) || dropped) {

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 
@@ -24,11 +24,11 @@ final class SyntheticCheckResults {
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
     static Optional<ProbeResult> of(
-            ProbeAdvice advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
+            ProbeNeed advice, BackendHealth health, CheckStreak greetings, boolean doubted, Instant now) {
         return switch (advice) {
-            case ProbeAdvice.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
-            case ProbeAdvice.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
-            case ProbeAdvice.Gone _
+            case ProbeNeed.Dead(FailureReason why) -> Optional.of(failed(why, health, now));
+            case ProbeNeed.Well _ when !doubted && isWell(health) -> repeated(health, greetings, now);
+            case ProbeNeed.Gone _
             when !doubted && health.state() instanceof State.Absent -> repeated(health, greetings, now);
             default -> Optional.empty();
         };
@@ -48,7 +48,7 @@ final class SyntheticCheckResults {
                 Optional.of(why),
                 health.last().flatMap(ProbeResult::address),
                 why.isAbsence() || why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT) ? 0 : BAD_GATEWAY,
-                health.last().map(ProbeResult::observed).orElse(PeerDetails.NOTHING));
+                health.last().map(ProbeResult::observed).orElse(ProbeTargetDetails.NOTHING));
     }
 
     /**

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerChange;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -37,10 +37,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 final class UnreadyCopyFilter {
 
     private final Predicate<BackendId> isUp;
-    private final Function<WatchedBackend, Map<Endpoint, CheckStreak>> ports;
+    private final Function<DiscoveredBackend, Map<Endpoint, CheckStreak>> ports;
     private final Map<BackendId, Finding> findings = new ConcurrentHashMap<>();
     private final Map<String, OwnRoute> ownRoutes = new HashMap<>();
-    private volatile Map<ServiceName, List<WatchedBackend>> copies = Map.of();
+    private volatile Map<ServiceName, List<DiscoveredBackend>> copies = Map.of();
     private Set<ServiceName> takingTurns = Set.of();
     private Map<NodeName, Set<String>> reports = Map.of();
 
@@ -52,7 +52,7 @@ final class UnreadyCopyFilter {
      * @param awaitsAnswer whether only an answer is missing to end its start
      */
     private record Finding(
-            WatchedBackend copy, CopyCondition condition, boolean spare, boolean certain, boolean awaitsAnswer) {
+            DiscoveredBackend copy, CopyCondition condition, boolean spare, boolean certain, boolean awaitsAnswer) {
 
         Finding withSpare() {
             return new Finding(copy, condition, true, certain, awaitsAnswer);
@@ -72,19 +72,19 @@ final class UnreadyCopyFilter {
         }
     }
 
-    UnreadyCopyFilter(Predicate<BackendId> isUp, Function<WatchedBackend, Map<Endpoint, CheckStreak>> ports) {
+    UnreadyCopyFilter(Predicate<BackendId> isUp, Function<DiscoveredBackend, Map<Endpoint, CheckStreak>> ports) {
         this.isUp = isUp;
         this.ports = ports;
     }
 
     /** Takes the copies of all discovered routes and Docker's changes. Returns the copies to check now. */
-    List<WatchedBackend> follow(
-            List<WatchedBackend> all, Set<ServiceName> inTurns, List<ContainerChange> changes, Instant now) {
+    List<DiscoveredBackend> follow(
+            List<DiscoveredBackend> all, Set<ServiceName> inTurns, List<ContainerChange> changes, Instant now) {
         copies.values().stream()
                 .flatMap(List::stream)
                 .filter(copy -> copy.backend().local())
                 .forEach(copy -> route(copy, now).last = now);
-        ownRoutes.values().removeIf(route -> StoppedClaims.isOver(route.last, now));
+        ownRoutes.values().removeIf(route -> StoppedClaimRetention.isOver(route.last, now));
         copies = all.stream().collect(Collectors.groupingBy(copy -> id(copy).service()));
         takingTurns = inTurns;
         findings.keySet().retainAll(all.stream().map(UnreadyCopyFilter::id).collect(Collectors.toSet()));
@@ -94,7 +94,7 @@ final class UnreadyCopyFilter {
         return reviewAll(now);
     }
 
-    private static List<ContainerChange> concerning(WatchedBackend copy, List<ContainerChange> changes) {
+    private static List<ContainerChange> concerning(DiscoveredBackend copy, List<ContainerChange> changes) {
         String host = OfferedRoute.hostOf(copy.route());
         String router = copy.route().substring(host.length()).strip();
         String service = copy.container().map(OwnContainer::service).orElse("");
@@ -104,21 +104,21 @@ final class UnreadyCopyFilter {
     }
 
     /** Takes what the other nodes report of their routes. Returns the copies to check now. */
-    List<WatchedBackend> heard(Map<NodeName, Set<String>> byNode, Instant now) {
+    List<DiscoveredBackend> heard(Map<NodeName, Set<String>> byNode, Instant now) {
         boolean same = reports.equals(byNode);
         reports = byNode;
         return same ? List.of() : reviewAll(now);
     }
 
-    private List<WatchedBackend> reviewAll(Instant now) {
+    private List<DiscoveredBackend> reviewAll(Instant now) {
         return copies.keySet().stream()
                 .flatMap(service -> review(service, now).stream())
                 .toList();
     }
 
     /** Judges a service's copies anew, and returns those for which something has changed. */
-    List<WatchedBackend> review(ServiceName service, Instant now) {
-        List<WatchedBackend> all = copies.getOrDefault(service, List.of());
+    List<DiscoveredBackend> review(ServiceName service, Instant now) {
+        List<DiscoveredBackend> all = copies.getOrDefault(service, List.of());
         Map<BackendId, Finding> found = new HashMap<>();
         all.forEach(copy ->
                 (copy.backend().local() ? ofOwn(copy, now) : ofPeer(copy)).ifPresent(one -> found.put(id(copy), one)));
@@ -127,8 +127,8 @@ final class UnreadyCopyFilter {
                 && all.stream().anyMatch(copy -> !found.containsKey(id(copy)) && isUp.test(id(copy)))) {
             found.replaceAll((_, one) -> one.withSpare());
         }
-        List<WatchedBackend> changed = new ArrayList<>();
-        for (WatchedBackend copy : all) {
+        List<DiscoveredBackend> changed = new ArrayList<>();
+        for (DiscoveredBackend copy : all) {
             Finding next = found.get(id(copy));
             if (!Objects.equals(next, next == null ? findings.remove(id(copy)) : findings.put(id(copy), next))) {
                 changed.add(copy);
@@ -137,12 +137,12 @@ final class UnreadyCopyFilter {
         return changed;
     }
 
-    private Optional<Finding> ofPeer(WatchedBackend copy) {
+    private Optional<Finding> ofPeer(DiscoveredBackend copy) {
         return CopyCondition.reported(reports.getOrDefault(copy.backend().node(), Set.of()), copy.route())
                 .map(condition -> new Finding(copy, condition, false, true, false));
     }
 
-    private Optional<Finding> ofOwn(WatchedBackend copy, Instant now) {
+    private Optional<Finding> ofOwn(DiscoveredBackend copy, Instant now) {
         OwnRoute route = route(copy, now);
         // Each check of a port asks, and nearly always about one container that has not changed.
         if (route.changes.isEmpty() && OwnContainers.ports(copy).size() < 2) {
@@ -181,7 +181,7 @@ final class UnreadyCopyFilter {
     }
 
     /** Takes a result that has been judged. A start ends when the copy is up, or fails for a reason outside the container. */
-    List<WatchedBackend> judged(BackendId id, ProbeResult result, Instant now) {
+    List<DiscoveredBackend> judged(BackendId id, ProbeResult result, Instant now) {
         boolean ends = result.failure()
                 .map(why -> !why.isAbsence() && !isOfContainer(result))
                 .orElseGet(() -> isUp.test(id));
@@ -198,7 +198,7 @@ final class UnreadyCopyFilter {
 
     private static boolean isOfContainer(ProbeResult result) {
         return result.failure().filter(why -> !why.isAbsence()).isPresent()
-                && (result.status() != 0 || SleepDetector.isHeld(result));
+                && (result.status() != 0 || ScaleToZeroDetector.isHeld(result));
     }
 
     Optional<CopyCondition> condition(BackendId id) {
@@ -225,11 +225,11 @@ final class UnreadyCopyFilter {
         return Optional.ofNullable(findings.get(id));
     }
 
-    private OwnRoute route(WatchedBackend copy, Instant now) {
+    private OwnRoute route(DiscoveredBackend copy, Instant now) {
         return ownRoutes.computeIfAbsent(copy.route(), _ -> new OwnRoute(now));
     }
 
-    private static BackendId id(WatchedBackend copy) {
+    private static BackendId id(DiscoveredBackend copy) {
         return copy.backend().id();
     }
 }

@@ -47,7 +47,7 @@ public final class DrainStage implements RetriedWrite {
     /**
      * Creates the stage with the saved drains.
      *
-     * @param steps how far the clock has been set forward so far: {@link ClockSteps}
+     * @param steps how far the clock has been set forward so far: {@link ClockJumpTracker}
      */
     public DrainStage(
             Path stateDirectory,

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -31,7 +31,7 @@ public final class FollowedChecks implements ProbeListener, Stage {
     private final ProbeListener judge;
     private final InstantSource clock;
     private Map<BackendId, Member> members = Map.of();
-    private Map<BackendId, ProxyReport> reports = Map.of();
+    private Map<BackendId, HaproxyServerReport> reports = Map.of();
 
     private record Member(Service service, Backend backend, ServerEvidence evidence) {
         boolean isAskedLike(Backend other) {
@@ -72,12 +72,12 @@ public final class FollowedChecks implements ProbeListener, Stage {
     }
 
     /** Takes what HAProxy says of its servers now, and returns those whose news is worth a check. */
-    public synchronized List<BackendId> reported(Map<BackendId, ProxyReport> all) {
-        Map<BackendId, ProxyReport> before = reports;
+    public synchronized List<BackendId> reported(Map<BackendId, HaproxyServerReport> all) {
+        Map<BackendId, HaproxyServerReport> before = reports;
         reports = all;
         List<BackendId> changed = new ArrayList<>();
         all.forEach((id, now) -> {
-            ProxyReport last = before.get(id);
+            HaproxyServerReport last = before.get(id);
             boolean news = last == null
                     ? now.declines()
                     : !last.equals(now)
@@ -87,14 +87,16 @@ public final class FollowedChecks implements ProbeListener, Stage {
             if (news) {
                 changed.add(id);
             }
-            if (news && now.answer() == ProxyReport.Answer.NO_CONNECTION && now.state() == ProxyReport.State.UP) {
+            if (news
+                    && now.answer() == HaproxyServerReport.Answer.NO_CONNECTION
+                    && now.state() == HaproxyServerReport.State.UP) {
                 connectionFailed(id);
             }
         });
         return changed;
     }
 
-    private Optional<ProxyReport> report(BackendId id) {
+    private Optional<HaproxyServerReport> report(BackendId id) {
         return Optional.ofNullable(reports.get(id));
     }
 
@@ -110,7 +112,7 @@ public final class FollowedChecks implements ProbeListener, Stage {
     /** Only Outrider can take such a server out, even if it was dead from the start. */
     private boolean isUncheckedAmongReached(Member member) {
         return report(member.backend().id())
-                        .filter(report -> report.answer() == ProxyReport.Answer.UNCHECKED)
+                        .filter(report -> report.answer() == HaproxyServerReport.Answer.UNCHECKED)
                         .isPresent()
                 && member.service().backends().stream()
                         .flatMap(other -> Stream.ofNullable(members.get(other.id())))
@@ -131,8 +133,8 @@ public final class FollowedChecks implements ProbeListener, Stage {
                 && !member.evidence().needsConnection();
         return report(backend.id())
                 .filter(report -> spared
-                        || report.state() == ProxyReport.State.MAINTENANCE
-                        || report.state() == ProxyReport.State.UNRESOLVED)
+                        || report.state() == HaproxyServerReport.State.MAINTENANCE
+                        || report.state() == HaproxyServerReport.State.UNRESOLVED)
                 .map(report -> member.evidence().reported(unasked(backend.address()), report));
     }
 
@@ -143,7 +145,7 @@ public final class FollowedChecks implements ProbeListener, Stage {
                 Optional.empty(),
                 HostName.literal(at.host()).map(address -> new InetSocketAddress(address, at.port())),
                 0,
-                PeerDetails.SILENCE);
+                ProbeTargetDetails.SILENCE);
     }
 
     @Override

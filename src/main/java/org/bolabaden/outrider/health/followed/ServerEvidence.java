@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 
 /**
  * Weighs Outrider's checks of one followed server against HAProxy's report. It has no effects, and is not thread-safe.
@@ -51,7 +51,7 @@ final class ServerEvidence {
     }
 
     /** Takes the result of a check of Outrider's, and returns the result that counts. */
-    ProbeResult weigh(ProbeResult own, ProxyReport report) {
+    ProbeResult weigh(ProbeResult own, HaproxyServerReport report) {
         boolean connected = own.failure().filter(FailureReason::isOfConnecting).isEmpty();
         if (own.passed() && doubted && !failing) {
             needlessAt = own.at();
@@ -63,7 +63,7 @@ final class ServerEvidence {
         boolean brief = Duration.between(failingSince, own.at()).abs().compareTo(SHORT_OUTAGE) < 0;
         if (!brief
                 && own.failure().filter(FailureReason::isWrongAnswer).isPresent()
-                && report.answer() == ProxyReport.Answer.PASSED) {
+                && report.answer() == HaproxyServerReport.Answer.PASSED) {
             // The server tells the two checks apart, as a rate limit does.
             understood = false;
         }
@@ -73,8 +73,8 @@ final class ServerEvidence {
     }
 
     /** Returns HAProxy's report as a result, with the time and the timings of the given one. */
-    ProbeResult reported(ProbeResult own, ProxyReport report) {
-        ahead &= report.answer().fails() || report.state() != ProxyReport.State.UP;
+    ProbeResult reported(ProbeResult own, HaproxyServerReport report) {
+        ahead &= report.answer().fails() || report.state() != HaproxyServerReport.State.UP;
         Optional<FailureReason> failure = failure(own, report);
         if (failure.isEmpty() && own.passed()) {
             return own;
@@ -86,12 +86,12 @@ final class ServerEvidence {
                 failure,
                 own.address(),
                 own.status(),
-                new PeerDetails(own.observed().certificateExpiry(), said, true));
+                new ProbeTargetDetails(own.observed().certificateExpiry(), said, true));
     }
 
-    private Optional<FailureReason> failure(ProbeResult own, ProxyReport report) {
-        boolean outdated = ahead && report.answer() == ProxyReport.Answer.NO_CONNECTION;
-        boolean markedDown = report.answer() == ProxyReport.Answer.UNCHECKED && !own.passed();
+    private Optional<FailureReason> failure(ProbeResult own, HaproxyServerReport report) {
+        boolean outdated = ahead && report.answer() == HaproxyServerReport.Answer.NO_CONNECTION;
+        boolean markedDown = report.answer() == HaproxyServerReport.Answer.UNCHECKED && !own.passed();
         return switch (report.state()) {
             case UP -> Optional.empty();
             case MAINTENANCE -> Optional.of(FailureReason.MAINTENANCE_IN_HAPROXY);

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -142,7 +142,7 @@ record FrontPageProbes(Instant asked, Map<BackendId, String> failing, Set<Backen
                         path(service),
                         host,
                         service.route()
-                                .map(route -> Hops.ofLastHop(
+                                .map(route -> HopHeaders.ofLastHop(
                                         route.askedName(),
                                         route.variants().getFirst().terms(),
                                         route.mark()))

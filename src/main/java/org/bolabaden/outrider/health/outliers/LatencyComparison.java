@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -85,6 +85,8 @@ record LatencyComparison(double own, double twin) {
     }
 
     private static double twinTime(ProbeResult result) {
-        return result.passed() && result.status() < 500 && result.status() != Hops.ABSENT ? ownTime(result) : NEVER;
+        return result.passed() && result.status() < 500 && result.status() != HopHeaders.ABSENT
+                ? ownTime(result)
+                : NEVER;
     }
 }

@@ -58,7 +58,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private final Map<ServiceName, OutlierDetector> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPageProbes>> asking = new HashMap<>();
     private final WeightedPools pools;
-    private final ServiceFaults faults;
+    private final ServiceErrorIsolation faults;
     private Instant nextWatch = Instant.MIN;
     private Instant traefikMovedAt = Instant.EPOCH;
     private volatile NodeSettings.HealthChecks settings = NodeSettings.HealthChecks.DEFAULT;
@@ -103,7 +103,7 @@ public final class OutlierStage implements Stage, CauseSource {
     /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
     public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
         this.inputs = inputs;
-        this.faults = new ServiceFaults(events);
+        this.faults = new ServiceErrorIsolation(events);
         this.pools = new WeightedPools(inputs, faults);
         this.replan = replan;
         this.events = events;

@@ -46,7 +46,7 @@ final class TraefikOutcomes {
             Supplier<Map<String, List<String>>> traefik,
             Instant now) {
         follow(rotation, now);
-        TraefikServices services = new TraefikServices(rotation, traefik, takenOut.keySet());
+        TraefikServiceBackends services = new TraefikServiceBackends(rotation, traefik, takenOut.keySet());
         Map<String, RequestOutcomes> grown = growth.next(reading, now);
         List<Counted> counted = new ArrayList<>();
         grown.forEach((name, outcomes) ->

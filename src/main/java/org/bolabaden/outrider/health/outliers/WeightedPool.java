@@ -43,7 +43,7 @@ final class WeightedPool {
     private final WeightController controller = new WeightController();
     private final Map<BackendId, RequestOutcomes> pending = new HashMap<>();
     private final Map<Set<BackendId>, RequestOutcomes> pendingInTraefik = new HashMap<>();
-    private final QueueWatch queue;
+    private final RequestQueueDetector queue;
     private ResponseTimes pooled = ResponseTimes.NONE;
     private Instant pooledSince;
     private Instant steppedAt;
@@ -91,7 +91,7 @@ final class WeightedPool {
         steppedAt = since;
         neededAt = since;
         pooledSince = since;
-        queue = new QueueWatch(since.minusSeconds(1));
+        queue = new RequestQueueDetector(since.minusSeconds(1));
     }
 
     void countInHaproxy(BackendId backend, RequestOutcomes outcomes) {

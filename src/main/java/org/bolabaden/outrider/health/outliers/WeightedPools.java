@@ -31,13 +31,13 @@ public final class WeightedPools {
     private static final WeightController.Rules FIXED = new WeightController.Rules(Optional.empty(), false);
 
     private final OutlierStage.Inputs inputs;
-    private final ServiceFaults faults;
+    private final ServiceErrorIsolation faults;
     private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
     private final Map<ServiceName, WeightedPool> pools = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<LatencyComparison>> races = new HashMap<>();
     private int raceNumber;
 
-    WeightedPools(OutlierStage.Inputs inputs, ServiceFaults faults) {
+    WeightedPools(OutlierStage.Inputs inputs, ServiceErrorIsolation faults) {
         this.faults = faults;
         this.inputs = inputs;
     }

@@ -42,8 +42,8 @@ public record LocalNetwork(Set<InetAddress> addresses, List<InetAddress> gateway
     public LocalNetwork readAgain() {
         List<InetAddress> found = new ArrayList<>();
         boolean littleEndian = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;
-        found.addAll(read(IPV4, lines -> DefaultRoutes.ofIpv4(lines, littleEndian)));
-        found.addAll(read(IPV6, DefaultRoutes::ofIpv6));
+        found.addAll(read(IPV4, lines -> DefaultGatewayReader.ofIpv4(lines, littleEndian)));
+        found.addAll(read(IPV6, DefaultGatewayReader::ofIpv6));
         return new LocalNetwork(
                 readAddresses(),
                 found.isEmpty() ? gateways : found.stream().distinct().toList());

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.PrimarySource;
@@ -29,9 +29,9 @@ import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
-import org.bolabaden.outrider.health.sentinel.risks.FailoverWatch;
+import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskReporter;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
-import org.bolabaden.outrider.health.sentinel.sessions.PrimaryMove;
+import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
@@ -69,10 +69,10 @@ public final class PrimaryStage implements Stage, CauseSource {
     // Only the stage's thread uses the warnings.
     private final PrimaryWarnings warnings = new PrimaryWarnings();
     private final DataLossWatch dataLoss = new DataLossWatch();
-    private final FailoverWatch failovers = new FailoverWatch();
+    private final FailoverRiskReporter failovers = new FailoverRiskReporter();
     private volatile List<WatchedService> watches = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
-    private final AddressRule addresses;
+    private final AllowedAddressPolicy addresses;
     private final Runnable whenChanged;
 
     // This lock guards the publishing of decisions, which several threads do.
@@ -96,7 +96,7 @@ public final class PrimaryStage implements Stage, CauseSource {
     public PrimaryStage(
             SentinelConnector connector,
             Path stateDirectory,
-            AddressRule addresses,
+            AllowedAddressPolicy addresses,
             Runnable whenChanged,
             EventSink events,
             InstantSource clock) {
@@ -283,7 +283,7 @@ public final class PrimaryStage implements Stage, CauseSource {
             if (old.isEmpty()) {
                 return Optional.empty();
             }
-            return new PrimaryMove(
+            return new PrimarySwitchover(
                             connector,
                             watch.get(),
                             old.get(),

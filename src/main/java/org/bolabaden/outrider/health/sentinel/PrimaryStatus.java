@@ -14,7 +14,6 @@ import org.bolabaden.outrider.health.sentinel.answers.Epoch;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
-import org.bolabaden.outrider.health.sentinel.decision.ConfiguredPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
@@ -22,6 +21,7 @@ import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.Roles;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
+import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -96,7 +96,7 @@ public record PrimaryStatus(
                 switch (detector) {
                     case MasterTracker tracker -> "sentinel";
                     case RolePrimaryDetector byRole -> "role";
-                    case ConfiguredPrimary byHand -> "by hand";
+                    case StaticPrimaryDetector byHand -> "by hand";
                 },
                 Optional.of(followed.master()).filter(name -> !name.isEmpty()),
                 detector.primary(),
@@ -135,7 +135,7 @@ public record PrimaryStatus(
                 switch (detector) {
                     case MasterTracker tracker -> Optional.of(tracker.reports().roles());
                     case RolePrimaryDetector byRole -> Optional.of(byRole.roles());
-                    case ConfiguredPrimary byHand -> Optional.empty();
+                    case StaticPrimaryDetector byHand -> Optional.empty();
                 };
         reached.stream()
                 .filter(one -> one.services().contains(detector.followed().service()))

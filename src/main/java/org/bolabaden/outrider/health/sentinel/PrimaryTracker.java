@@ -14,7 +14,6 @@ import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.decision.ConfiguredPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.CurrentPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
@@ -24,6 +23,7 @@ import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
@@ -74,10 +74,10 @@ public final class PrimaryTracker {
                         : RolePrimaryDetector.begin(followed, old.standing(), old.timeline(), now);
             }
             case PrimarySource.Named named ->
-                new ConfiguredPrimary(
+                new StaticPrimaryDetector(
                         withoutSentinels(watch),
                         named.backend(),
-                        before instanceof ConfiguredPrimary known
+                        before instanceof StaticPrimaryDetector known
                                         && known.backend().equals(named.backend())
                                 ? known.since()
                                 : now);
@@ -213,7 +213,7 @@ public final class PrimaryTracker {
         public PrimaryStateFile memory() {
             Map<ServiceName, SavedPrimary> all = new HashMap<>();
             finders.forEach((service, detector) -> {
-                if (!(detector instanceof ConfiguredPrimary)) {
+                if (!(detector instanceof StaticPrimaryDetector)) {
                     all.put(service, SavedPrimary.of(detector));
                 }
             });

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.health.followed.ProxyReport;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
@@ -94,10 +94,10 @@ public final class RoleChecks {
     }
 
     /** PostgreSQL holds no bare connection against a host. MySQL does, and its ports are from 3300 to 3399. */
-    static boolean isPostgres(Backend backend, Optional<ProxyReport> report) {
+    static boolean isPostgres(Backend backend, Optional<HaproxyServerReport> report) {
         int port = backend.address().port();
         boolean patroni = (backend.check() instanceof Check.Http http && asksPatroni(http))
-                || report.filter(one -> one.question() == ProxyReport.Question.PATRONI)
+                || report.filter(one -> one.question() == HaproxyServerReport.Question.PATRONI)
                         .isPresent();
         return port == POSTGRES_PORT || (patroni && port / 100 != 33);
     }

@@ -34,7 +34,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
  * Keeps the health of every backend that the registry lists, and tells one listener of every change of a verdict.
@@ -56,7 +56,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     // The count rises after each write that may have changed a status.
     private final AtomicLong statusChanges = new AtomicLong();
-    private final LastResult<StatusSummary> summary = new LastResult<>();
+    private final MemoizedResult<StatusSummary> summary = new MemoizedResult<>();
     private Map<BackendId, Backend> listed = Map.of();
     // The checks that have passed for at least one backend of their service, and the backends for which they passed.
     private final Set<Asked> passed = new HashSet<>();

@@ -16,7 +16,7 @@ import java.time.Instant;
 sealed interface LocalLinkState {
     /**
      * How long no other host may answer before this node counts as cut off. It is twice the timeout for
-     * {@link Witnesses}, so every living host has answered by then.
+     * {@link ReachabilityTargets}, so every living host has answered by then.
      */
     Duration PATIENCE = Duration.ofSeconds(1);
 

@@ -18,9 +18,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -74,12 +74,12 @@ public class CertificatesResource {
         Optional<String> wanted = Optional.ofNullable(name)
                 .filter(text -> !text.isEmpty())
                 .map(text -> HostPattern.parse(text).orElse(text).toLowerCase(Locale.ROOT));
-        List<NameSet> renewing = stages.orderer().renew(wanted);
+        List<CertificateDomains> renewing = stages.orderer().renew(wanted);
         if (renewing.isEmpty()) {
             throw new ClientErrorException(whyNot(wanted), Response.Status.CONFLICT);
         }
         return new CertificatesJson.Renewals(
-                renewing.stream().map(NameSet::names).toList());
+                renewing.stream().map(CertificateDomains::names).toList());
     }
 
     private String whyNot(Optional<String> name) {

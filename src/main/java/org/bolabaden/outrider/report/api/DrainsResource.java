@@ -127,7 +127,7 @@ public class DrainsResource {
 
     private static DrainRequest parseRequest(String body) {
         try {
-            return DrainRequests.read(body);
+            return DrainRequestParser.read(body);
         } catch (IllegalArgumentException wrong) {
             throw new BadRequestException(wrong.getMessage(), wrong);
         }

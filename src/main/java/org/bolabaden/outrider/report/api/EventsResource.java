@@ -12,7 +12,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.report.api.access.Callers;
+import org.bolabaden.outrider.report.api.access.CallerResolver;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
@@ -69,7 +69,7 @@ public class EventsResource {
     @APIResponse(responseCode = "503", description = "Too many clients follow the events")
     public Multi<String> follow(@Context HttpServerRequest request) {
         EventJson json = json();
-        Runnable leave = readers.enter(Callers.isOperator(request));
+        Runnable leave = readers.enter(CallerResolver.isOperator(request));
         return Multi.createFrom()
                 .<RecordedEvent>emitter(
                         emitter -> emitter.onTermination(stages.events().follow(emitter::emit)),

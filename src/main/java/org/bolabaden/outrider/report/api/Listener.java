@@ -16,13 +16,13 @@ import java.util.concurrent.CompletionException;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.report.api.access.AllowedHosts;
-import org.bolabaden.outrider.report.api.access.Callers;
-import org.bolabaden.outrider.report.api.connections.AcceptedConnections;
+import org.bolabaden.outrider.report.api.access.CallerResolver;
 import org.bolabaden.outrider.report.api.connections.CommandServer;
-import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.api.connections.ConnectionCountLimit;
+import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.api.connections.SocketFile;
 import org.bolabaden.outrider.report.stages.Stages;
-import org.bolabaden.outrider.support.internals.CountingServer;
+import org.bolabaden.outrider.support.internals.ConnectionCountingServer;
 import org.bolabaden.outrider.support.internals.HttpInternals;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -49,18 +49,18 @@ public class Listener implements AutoCloseable {
 
     private final Vertx vertx;
     private final Stages stages;
-    private final ConnectionLimit connections;
-    private final ConnectionLimit commands;
+    private final ConnectionTimeouts connections;
+    private final ConnectionTimeouts commands;
     private volatile Optional<ReloadingTlsFiles> files = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
     private Optional<CommandServer> socket = Optional.empty();
 
-    Listener(Vertx vertx, Stages stages, ConnectionLimit connections) {
+    Listener(Vertx vertx, Stages stages, ConnectionTimeouts connections) {
         this.vertx = vertx;
         this.stages = stages;
         this.connections = connections;
         // Commands have separate limits, so that clients that exhaust the others cannot lock out the operator.
-        this.commands = new ConnectionLimit(vertx);
+        this.commands = new ConnectionTimeouts(vertx);
     }
 
     /**
@@ -77,7 +77,8 @@ public class Listener implements AutoCloseable {
         }
         // Open the command socket first, so that it exists by the time the port answers.
         socket = stages.settings().commandSocket().flatMap(this::listen);
-        HttpServer opened = new CountingServer(vertx, options(api.listen()), new AcceptedConnections()::admit)
+        HttpServer opened = new ConnectionCountingServer(
+                        vertx, options(api.listen()), new ConnectionCountLimit()::admit)
                 .connectionHandler(connections::opened)
                 .requestHandler(HttpInternals.quarkusRoutes());
         try {
@@ -121,8 +122,8 @@ public class Listener implements AutoCloseable {
     /**
      * Returns the limits that apply to the request's connection: those for commands, or those for all other clients.
      */
-    ConnectionLimit connections(HttpServerRequest request) {
-        return Callers.isOperator(request) ? commands : connections;
+    ConnectionTimeouts connections(HttpServerRequest request) {
+        return CallerResolver.isOperator(request) ? commands : connections;
     }
 
     private Optional<ReloadingTlsFiles.Look> look(ReloadingTlsFiles followed, HttpServer opened) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.api.json.OverviewJson;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.files.Sha256;
-import org.bolabaden.outrider.support.observe.Markup;
+import org.bolabaden.outrider.support.observe.HtmlEscaper;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the files of the status page. */
@@ -53,10 +53,13 @@ public class PageResource {
         String causes = overview.causes().stream()
                 .limit(MAX_CAUSES)
                 .map(cause -> "<li><strong>%s</strong> – %s<p>→ %s</p></li>"
-                        .formatted(Markup.text(cause.sentence()), Markup.text(cause.why()), Markup.text(cause.next())))
+                        .formatted(
+                                HtmlEscaper.text(cause.sentence()),
+                                HtmlEscaper.text(cause.why()),
+                                HtmlEscaper.text(cause.next())))
                 .collect(Collectors.joining());
         String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
-                .formatted(overview.condition().word(), Markup.text(overview.headline()), causes);
+                .formatted(overview.condition().word(), HtmlEscaper.text(overview.headline()), causes);
         return file(PageFiles.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)), request);
     }
 

@@ -15,12 +15,12 @@ import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
 import org.bolabaden.outrider.report.stages.Stages;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
- * here before they enter the {@code AnswerQueue}, so that they hold neither a thread nor another client's turn.
+ * here before they enter the {@code GetConcurrencyLimit}, so that they hold neither a thread nor another client's turn.
  */
 @ApplicationScoped
 class PeerLongPolls {
@@ -36,7 +36,7 @@ class PeerLongPolls {
     private final PendingLongPolls waiting;
 
     // Hashing a thousand routes for each poll would cost more than answering it.
-    private final LastResult<String> ownEnd = new LastResult<>();
+    private final MemoizedResult<String> ownEnd = new MemoizedResult<>();
 
     PeerLongPolls(Vertx vertx, Stages stages) {
         this.vertx = vertx;

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.peers.CheckCountReports;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
-import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
+import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
 import org.bolabaden.outrider.report.stages.Stages;
@@ -105,7 +105,7 @@ public class PeersResource {
                 same ? Response.notModified() : Response.ok(now.body(), MediaType.APPLICATION_JSON_TYPE);
         answer.header(HttpHeaders.ETAG, now.tag());
         visitor.proof(same ? NOT_MODIFIED : OK, now.tag(), same ? "" : now.body())
-                .ifPresent(proof -> answer.header(AnswerProof.HEADER, proof));
+                .ifPresent(proof -> answer.header(AuthenticationInfoHeader.HEADER, proof));
         return answer.build();
     }
 
@@ -117,7 +117,7 @@ public class PeersResource {
                 .type(ErrorResponses.MEDIA_TYPE)
                 .header(HttpHeaders.ETAG, Admission.REMOVED_TAG);
         visitor.proof(FORBIDDEN, Admission.REMOVED_TAG, body)
-                .ifPresent(proof -> answer.header(AnswerProof.HEADER, proof));
+                .ifPresent(proof -> answer.header(AuthenticationInfoHeader.HEADER, proof));
         return answer.build();
     }
 

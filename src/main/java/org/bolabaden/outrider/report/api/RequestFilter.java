@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.bolabaden.outrider.report.api.access.Callers;
+import org.bolabaden.outrider.report.api.access.CallerResolver;
 import org.bolabaden.outrider.report.api.access.ReadAccess;
-import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.api.connections.RequestBuffering;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +52,11 @@ class RequestFilter {
             List.of("Basic realm=\"Outrider\", charset=\"UTF-8\"", "Bearer realm=\"Outrider\"");
 
     private final Listener listener;
-    private final Callers callers;
+    private final CallerResolver callers;
     private final ReadAccess readers;
     private final PeerLongPolls peers;
 
-    RequestFilter(Listener listener, Callers callers, ReadAccess readers, PeerLongPolls peers) {
+    RequestFilter(Listener listener, CallerResolver callers, ReadAccess readers, PeerLongPolls peers) {
         this.readers = readers;
         this.peers = peers;
         this.callers = callers;
@@ -69,12 +69,12 @@ class RequestFilter {
 
     private void pass(RoutingContext context) {
         HttpServerRequest request = context.request();
-        ConnectionLimit connections = listener.connections(request);
+        ConnectionTimeouts connections = listener.connections(request);
         connections.requested(context);
         context.addHeadersEndHandler(written -> harden(context.response()));
         String host = request.getHeader("Host");
         // A client of the command socket is not a browser and has no certificate, so both checks are skipped.
-        boolean operator = Callers.isOperator(request);
+        boolean operator = CallerResolver.isOperator(request);
         if (!operator && host != null && !isForProbes(request) && !listener.isCalled(host)) {
             refuse(
                     context,

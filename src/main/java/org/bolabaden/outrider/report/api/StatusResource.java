@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 import org.bolabaden.outrider.report.api.json.DnsJson;
 import org.bolabaden.outrider.report.api.json.NameJson;
@@ -31,7 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
             PropertyNamingStrategies.SnakeCaseStrategy.class,
             SuspectedPartition.class,
             MinReplicas.class,
-            Proxies.Out.class
+            EffectiveBackends.Out.class
         })
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
+import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
  * The one watcher of the certificates that proxies show. A handshake with this node's proxy is made once, and its result
  * serves three purposes: the faults that visitors meet, the expiry dates and DNS records of {@link EdgeCertificates},
- * and the health checks of {@link BackendCertificates}. Only the thread of {@link FrontDoorStage} may use it.
+ * and the health checks of {@link CertificateChangeRecheck}. Only the thread of {@link FrontDoorStage} may use it.
  */
 final class CertificateWatch {
-    private final Handshakes handshakes;
+    private final TlsHandshakeProber handshakes;
     private final EdgeCertificates edge;
-    private final BackendCertificates backends;
+    private final CertificateChangeRecheck backends;
     private final TrustCache trust = new TrustCache();
     private List<HttpsName> served = List.of();
     private List<Target> edgeTargets = List.of();
@@ -46,7 +46,7 @@ final class CertificateWatch {
         }
     }
 
-    CertificateWatch(Handshakes handshakes, EdgeCertificates edge, BackendCertificates backends) {
+    CertificateWatch(TlsHandshakeProber handshakes, EdgeCertificates edge, CertificateChangeRecheck backends) {
         this.handshakes = handshakes;
         this.edge = edge;
         this.backends = backends;
@@ -113,8 +113,8 @@ final class CertificateWatch {
         validUntil = Instant.MAX;
         for (HttpsName name : served) {
             Target target = name.target();
-            Optional<Handshakes.Result> result = handshakes.of(target);
-            Optional<PresentedChain> shown = result.flatMap(Handshakes.Result::shown);
+            Optional<TlsHandshakeProber.Result> result = handshakes.of(target);
+            Optional<PresentedChain> shown = result.flatMap(TlsHandshakeProber.Result::shown);
             if (shown.isEmpty()) {
                 continue;
             }
@@ -135,6 +135,8 @@ final class CertificateWatch {
     }
 
     private Optional<PresentedChain> faultlessChain(Target target) {
-        return faultless.contains(target) ? handshakes.of(target).flatMap(Handshakes.Result::shown) : Optional.empty();
+        return faultless.contains(target)
+                ? handshakes.of(target).flatMap(TlsHandshakeProber.Result::shown)
+                : Optional.empty();
     }
 }

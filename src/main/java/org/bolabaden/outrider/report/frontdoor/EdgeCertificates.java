@@ -23,10 +23,10 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
-import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
+import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class EdgeCertificates {
     private final FleetCertificates fleet;
     private final InstantSource clock;
     private final CertificateFaultLog faults;
-    private final LastResult<Map<String, String>> descriptions = new LastResult<>();
+    private final MemoizedResult<Map<String, String>> descriptions = new MemoizedResult<>();
     private final Deadline latestDecision = Deadline.after(GRACE.multipliedBy(2));
     private final Map<String, Deadline> graceEnds = new HashMap<>();
     private List<Target> doubtful = List.of();
@@ -100,7 +100,7 @@ public final class EdgeCertificates {
     }
 
     /** Compares the results for these targets with the certificates that the fleet has. */
-    void update(List<Target> targets, Handshakes handshakes) {
+    void update(List<Target> targets, TlsHandshakeProber handshakes) {
         Setup now = setup;
         if (now == null || !now.targets().equals(targets)) {
             // The configuration has changed during the handshakes, and the next round follows it.

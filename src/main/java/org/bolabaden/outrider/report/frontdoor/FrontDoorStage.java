@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.config.registry.settings.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.SiteProbeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -38,7 +38,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +57,9 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final RouteMonitor ways;
     private final FailingServices failing;
     private final EdgeCertificates edge;
-    private final Handshakes handshakes;
+    private final TlsHandshakeProber handshakes;
     private final CertificateWatch certificates;
-    private final LastResult<List<HttpsName>> https = new LastResult<>();
+    private final MemoizedResult<List<HttpsName>> https = new MemoizedResult<>();
     private final FaultTracker<String> failingServices = new FaultTracker<>();
     private final OwnAddresses ownAddresses = new OwnAddresses();
     private @Nullable Named named;
@@ -79,7 +79,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
             BooleanSupplier haproxyAnswers,
             Consumer<Set<String>> misrouted,
             Supplier<List<NameFault>> labels,
-            NameLookups lookups) {}
+            DnsPresenceCheck lookups) {}
 
     /** The host names and CA files derived from one plan, cached by the plan's number. */
     private record Named(
@@ -88,7 +88,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     public FrontDoorStage(
             Inputs inputs,
             EdgeCertificates edge,
-            BackendCertificates.Inputs backends,
+            CertificateChangeRecheck.Inputs backends,
             RouteMonitor.Inputs visits,
             EventSink events) {
         this.inputs = inputs;
@@ -97,11 +97,11 @@ public final class FrontDoorStage implements Stage, CauseSource {
         this.routing =
                 new RoutingWatch(inputs.traefik().allRouters(), inputs.traefik().budget());
         this.edge = edge;
-        this.handshakes = new Handshakes(
+        this.handshakes = new TlsHandshakeProber(
                 target -> PresentedChain.at(target.address(), target.host()),
                 inputs.traefik().budget(),
                 System::nanoTime);
-        this.certificates = new CertificateWatch(handshakes, edge, new BackendCertificates(backends));
+        this.certificates = new CertificateWatch(handshakes, edge, new CertificateChangeRecheck(backends));
         this.worker = new Worker(
                 "front-door",
                 Duration.ofMinutes(3),
@@ -126,7 +126,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private Duration turn() throws InterruptedException {
         ownAddresses.refresh();
         Optional<PlanUpdate> update = inputs.plan().get();
-        Optional<FrontDoorRules> rules =
+        Optional<SiteProbeSettings> rules =
                 update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
         publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : lookWithoutNames());
         update.ifPresent(now -> ways.look(
@@ -152,7 +152,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return certificates.look(List.of(), List.of());
     }
 
-    private Map<ServedName, StepFault> look(PlanUpdate update, FrontDoorRules rules) throws InterruptedException {
+    private Map<ServedName, StepFault> look(PlanUpdate update, SiteProbeSettings rules) throws InterruptedException {
         Named now = named(update);
         inputs.lookups().follow(now.lookedUp());
         Map<ServedName, StepFault> found = new LinkedHashMap<>();
@@ -304,7 +304,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return ownAddresses.all();
     }
 
-    public NameLookups lookups() {
+    public DnsPresenceCheck lookups() {
         return inputs.lookups();
     }
 

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
-import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Judges the certificate that a proxy shows for a name as a browser does, and says how to mend a fault. */
 final class HandshakeFaults {
@@ -103,7 +103,7 @@ final class HandshakeFaults {
     private static boolean accepts(Optional<Path> caFile, PresentedChain shown) {
         try {
             // With the auth type "UNKNOWN", the JDK checks the key's usage as for TLS 1.3.
-            ((X509TrustManager) HostRoots.managers(caFile)[0])
+            ((X509TrustManager) SystemTrustManager.managers(caFile)[0])
                     .checkServerTrusted(shown.chain().toArray(X509Certificate[]::new), "UNKNOWN");
             return true;
         } catch (GeneralSecurityException | PemFiles.UnreadableException refused) {

@@ -2,10 +2,10 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** A certificate that this node's proxy presented in a handshake. */
-public record PresentedCertificate(NameSet names, Instant notBefore, Instant notAfter) {
+public record PresentedCertificate(CertificateDomains names, Instant notBefore, Instant notAfter) {
     private static final Duration LONGEST_WARNING = Duration.ofDays(14);
     // Warn at a sixth of the lifetime: ACME clients renew with a third left, so by then renewal has been failing for a
     // while.

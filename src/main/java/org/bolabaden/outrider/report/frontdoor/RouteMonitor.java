@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.RouterResults;
+import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.NameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +48,8 @@ public final class RouteMonitor {
     private final SiteProbeQueue queue;
     private final RetryRateLimit pace = new RetryRateLimit();
     private final Queue<SiteProbeQueue.Sent> answers = new ConcurrentLinkedQueue<>();
-    private final LastResult<List<ProxyRoute>> made = new LastResult<>();
-    private final LastResult<Map<String, ClientRequestCounts>> traefikCounts = new LastResult<>();
+    private final MemoizedResult<List<ProxyRoute>> made = new MemoizedResult<>();
+    private final MemoizedResult<Map<String, ClientRequestCounts>> traefikCounts = new MemoizedResult<>();
     private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
     private final List<Question> open = new ArrayList<>();
     private final Runnable wake;
@@ -248,7 +248,7 @@ public final class RouteMonitor {
     }
 
     private boolean count(boolean newWays, Instant now) {
-        RouterResults results = inputs.traefik().results();
+        RouterStatusCounts results = inputs.traefik().results();
         Map<String, ClientRequestCounts> traefik =
                 traefikCounts.of(List.of(results), () -> ClientRequestCounts.of(results));
         Map<String, RequestCounts> haproxy =

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.AllRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.StepFault;
@@ -119,9 +119,12 @@ final class RoutingWatch {
             }
         });
         faultFrom = wrong;
-        String text = wrong.isEmpty() ? "" : UnnamedHosts.withoutExceptions(text(file));
+        String text = wrong.isEmpty() ? "" : HostHidingRuleRewriter.withoutExceptions(text(file));
         RoutingFaults routingFaults = new RoutingFaults(
-                file, host -> UnnamedHosts.hasRuleFor(host, text), now.unreadableFiles(), budget.answersLate());
+                file,
+                host -> HostHidingRuleRewriter.hasRuleFor(host, text),
+                now.unreadableFiles(),
+                budget.answersLate());
         Map<ServedName, StepFault> lasting = new LinkedHashMap<>();
         wrong.forEach((name, from) -> {
             if (from.hasPassed()) {

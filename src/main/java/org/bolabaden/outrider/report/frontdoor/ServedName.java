@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.config.registry.settings.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.config.registry.settings.SiteProbeSettings;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -61,7 +61,7 @@ record ServedName(
         if (settings.certificates().isEmpty()
                 || settings.healthChecks()
                         .frontDoor()
-                        .filter(FrontDoorRules::dns)
+                        .filter(SiteProbeSettings::dns)
                         .isEmpty()) {
             return Set.of();
         }
@@ -71,7 +71,7 @@ record ServedName(
                 .flatMap(planned -> of(planned.service(), settings.traefik()))
                 .filter(name -> name.shown().equals(name.host()))
                 .map(ServedName::host)
-                .filter(host -> NameSet.isName(host) && host.contains("."))
+                .filter(host -> CertificateDomains.isName(host) && host.contains("."))
                 .filter(host -> kept.stream().noneMatch(record -> ServedCertificatesView.leadsHere(record, host)))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -24,8 +24,8 @@ import org.bolabaden.outrider.support.http.HttpExchange;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Version;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.AnyCertificate;
 import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
+import org.bolabaden.outrider.support.tls.TrustAllManager;
 
 /** Sends a {@link SiteProbe}. It takes any certificate, since it sends no secret and {@link CertificateWatch} judges them. */
 final class SiteProbeClient {
@@ -148,7 +148,7 @@ final class SiteProbeClient {
     private static Socket secured(Socket plain, String host) throws IOException {
         plain.setSoTimeout((int) SLOWEST_PAGE.toMillis());
         plain.setTcpNoDelay(true);
-        SSLSocket tls = (SSLSocket) AnyCertificate.sockets().createSocket(plain, host, plain.getPort(), true);
+        SSLSocket tls = (SSLSocket) TrustAllManager.sockets().createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setServerNames(List.of(BrowserNameVerifier.asked(host)));
         tls.setSSLParameters(parameters);

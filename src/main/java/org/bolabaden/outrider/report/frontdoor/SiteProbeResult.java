@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 
 /**
@@ -63,7 +63,7 @@ record SiteProbeResult(Kind kind, int status, String words, List<SiteProbe> foll
                 header.apply("Server").isEmpty() && header.apply("Content-Type").isEmpty();
         Kind kind =
                 switch (status) {
-                    case 502, 503, 504, Hops.ABSENT -> Kind.FAILED;
+                    case 502, 503, 504, HopHeaders.ABSENT -> Kind.FAILED;
                     case 500 ->
                         bare && (text.isEmpty() || text.equals("Internal Server Error")) ? Kind.FAILED : Kind.UNCLEAR;
                     case 400 -> WANTS_TLS.matcher(text).find() ? Kind.FAILED : Kind.UNCLEAR;

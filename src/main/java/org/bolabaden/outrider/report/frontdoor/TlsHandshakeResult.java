@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.frontdoor;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** The result of a TLS handshake with this node's proxy for one name. */
 sealed interface TlsHandshakeResult {
@@ -19,7 +19,7 @@ sealed interface TlsHandshakeResult {
     static TlsHandshakeResult of(PresentedChain shown, String name) {
         return shown.chain().stream()
                 .limit(1)
-                .flatMap(leaf -> NameSet.in(leaf).filter(names -> names.covers(name)).stream()
+                .flatMap(leaf -> CertificateDomains.in(leaf).filter(names -> names.covers(name)).stream()
                         .<TlsHandshakeResult>map(names -> new Shows(new PresentedCertificate(
                                 names,
                                 leaf.getNotBefore().toInstant(),

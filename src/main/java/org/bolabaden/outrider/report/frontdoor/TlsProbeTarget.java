@@ -7,17 +7,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.EdgeNames;
+import org.bolabaden.outrider.apply.certificates.TlsHostNames;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.config.registry.settings.FrontDoorRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.SiteProbeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -39,7 +39,7 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
     static Optional<TlsProbeTarget> of(NodeSettings settings, Registry registry) {
         if (settings.healthChecks()
                 .frontDoor()
-                .filter(FrontDoorRules::certificates)
+                .filter(SiteProbeSettings::certificates)
                 .isEmpty()) {
             return Optional.empty();
         }
@@ -54,8 +54,10 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
     }
 
     /** Returns one target for each name. */
-    List<Handshakes.Target> targets() {
-        return names.stream().map(name -> new Handshakes.Target(address, name)).toList();
+    List<TlsHandshakeProber.Target> targets() {
+        return names.stream()
+                .map(name -> new TlsHandshakeProber.Target(address, name))
+                .toList();
     }
 
     private static Set<String> names(Registry registry, Optional<DnsSettings.EdgeCheck> check) {
@@ -64,8 +66,8 @@ record TlsProbeTarget(Endpoint address, Set<String> names) {
                         .host()
                         .or(() -> one.url().map(url -> Endpoint.of(url).host()))
                         .stream())
-                .filter(NameSet::isName);
-        return Stream.concat(checked, EdgeNames.of(registry).stream().map(HostPattern::sample))
+                .filter(CertificateDomains::isName);
+        return Stream.concat(checked, TlsHostNames.of(registry).stream().map(HostPattern::sample))
                 .limit(MAX_NAMES)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

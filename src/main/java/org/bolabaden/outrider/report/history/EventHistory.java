@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class EventHistory {
     private static final long BYTES = 500_000;
 
-    private final Journal journal;
+    private final RotatingJsonLog journal;
     private final EventLog events;
     private final EventJson json;
     private @Nullable List<String> earlier;
     private long written;
 
     EventHistory(Path file, EventLog events, EventJson json) {
-        this.journal = new Journal(file, BYTES);
+        this.journal = new RotatingJsonLog(file, BYTES);
         this.events = events;
         this.json = json;
     }

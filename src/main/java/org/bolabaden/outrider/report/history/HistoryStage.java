@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
-import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -56,7 +56,7 @@ public final class HistoryStage implements Stage {
     private final InstantSource clock;
     private final Worker worker;
     private final StateWriter disk;
-    private final Journal journal;
+    private final RotatingJsonLog journal;
     private final EventHistory events;
     private final Uptimes uptimes;
     private final ObservationHistory observations;
@@ -102,7 +102,7 @@ public final class HistoryStage implements Stage {
             String node,
             Supplier<Sample> samples,
             Supplier<Map<String, Traffic>> totals,
-            Observer observer,
+            DryRunObserver observer,
             EventLog log,
             InstantSource clock) {
         this.directory = stateDirectory.resolve("history");
@@ -113,7 +113,7 @@ public final class HistoryStage implements Stage {
         Consumer<String> damaged =
                 why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
         disk = new StateWriter(log, "a restart would lose recent incidents and uptime");
-        journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
+        journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));
         observations = new ObservationHistory(directory, observer);
         uptimes = new Uptimes(new UptimeFiles(directory, damaged));

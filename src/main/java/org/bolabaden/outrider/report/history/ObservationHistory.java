@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
-import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecords;
@@ -25,8 +25,8 @@ final class ObservationHistory {
     private static final Duration BETWEEN_WRITES = Duration.ofSeconds(30);
     private static final StateFile<Ongoing> FILE = StateFile.of(Ongoing.class, "ongoing observations");
 
-    private final Observer observer;
-    private final Journal journal;
+    private final DryRunObserver observer;
+    private final RotatingJsonLog journal;
     private final Path file;
     private volatile List<Observation> interrupted;
     private List<Observation> written;
@@ -35,9 +35,9 @@ final class ObservationHistory {
     @RegisterForReflection
     private record Ongoing(int format, List<Observation> observations) implements JsonRecord {}
 
-    ObservationHistory(Path directory, Observer observer) {
+    ObservationHistory(Path directory, DryRunObserver observer) {
         this.observer = observer;
-        journal = new Journal(directory.resolve("observations.jsonl"), BYTES);
+        journal = new RotatingJsonLog(directory.resolve("observations.jsonl"), BYTES);
         file = directory.resolve("observing.json");
         written = FILE.readIfIntact(file, Ongoing::observations).orElse(List.of());
         interrupted = written.stream().map(Observation::interrupted).toList();

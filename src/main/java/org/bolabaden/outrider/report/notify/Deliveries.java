@@ -39,13 +39,13 @@ final class Deliveries {
     // The containers of a host that is back need a while to start.
     private static final Duration FOR_THE_REST = UpdateGrace.LONGEST;
 
-    private final ProblemNames names;
+    private final AlertDedupKeys names;
     private final Map<NoticeKey, Delivered> known = new LinkedHashMap<>();
     private final Map<Delivered, Instant> clearedUntil = new LinkedHashMap<>();
     private Map<String, List<Delivered>> heard = Map.of();
 
     Deliveries(String node) {
-        names = new ProblemNames(node);
+        names = new AlertDedupKeys(node);
     }
 
     /** Takes the present reports of the peers that answer. */

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.observe.NameList;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Formats a message as text: a title, and one line for each item. */
@@ -63,7 +63,7 @@ final class MessageText {
                 .distinct()
                 .map(MessageText::oneLine)
                 .toList();
-        return sentence(List.of(first)) + (services.isEmpty() ? "" : "; more about " + NameList.of(services));
+        return sentence(List.of(first)) + (services.isEmpty() ? "" : "; more about " + NameListFormatter.of(services));
     }
 
     /** Says what has happened to one item, or to several sites or nodes alike. */
@@ -77,21 +77,21 @@ final class MessageText {
                 .flatMap(item -> item.alarm().stream())
                 .map(one -> oneLine(one.subject()))
                 .toList();
-        String what = alike.size() == 1 ? alarm.title() : NameList.are(names) + " down";
+        String what = alike.size() == 1 ? alarm.title() : NameListFormatter.are(names) + " down";
         String lasted = first.lasted().map(MessageText::duration).orElse("");
         return switch (first.kind()) {
             case BAD, NEWS -> what;
             case STILL -> "still: " + what;
             case OVER ->
                 alarm.isOutage()
-                        ? NameList.are(names) + " back, after " + lasted
+                        ? NameListFormatter.are(names) + " back, after " + lasted
                         : "over, after " + lasted + ": " + what;
             case FORGOTTEN ->
                 alarm.isOutage()
-                        ? NameList.are(names) + " no longer listed as down, after " + lasted
+                        ? NameListFormatter.are(names) + " no longer listed as down, after " + lasted
                         : "forgotten, after " + lasted + ": " + what;
             case BRIEF ->
-                NameList.are(names) + " back from a short outage"
+                NameListFormatter.are(names) + " back from a short outage"
                         + (first.times() > 1 ? " (" + first.times() + " times)" : "");
         };
     }

@@ -47,9 +47,9 @@ public final class NoticeTracker {
 
     private final String node;
     private final Map<NoticeKey, Notice> notices = new LinkedHashMap<>();
-    private final PastEvents past = new PastEvents();
-    private final WaitingAlarms waiting = new WaitingAlarms();
-    private final WaitingEvents waitingEvents = new WaitingEvents();
+    private final UnsentPastEvents past = new UnsentPastEvents();
+    private final AlarmDebouncer waiting = new AlarmDebouncer();
+    private final EventDebouncer waitingEvents = new EventDebouncer();
     private Deliveries deliveries;
     private Set<NoticeKey> unfinished = Set.of();
     private ReceiverRules rules;

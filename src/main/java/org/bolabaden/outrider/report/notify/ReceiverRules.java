@@ -70,7 +70,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
         }
         return switch (NoticeKey.role(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
-            case OPENS, NEWS -> isTold(event) || WaitingEvents.endsACopy(event);
+            case OPENS, NEWS -> isTold(event) || EventDebouncer.endsACopy(event);
         };
     }
 

@@ -88,7 +88,7 @@ public final class OtlpExport implements AutoCloseable {
                 ? Optional.of(new BackendSpans(sdk.getTracer(SCOPE)))
                 : Optional.empty();
         unfollow = otlp.signals().contains(Otlp.Signal.LOGS)
-                ? events.follow(new EventRecords(sdk.getLogsBridge().get(SCOPE))::write)
+                ? events.follow(new EventLogRecordWriter(sdk.getLogsBridge().get(SCOPE))::write)
                 : () -> {};
     }
 
@@ -123,9 +123,10 @@ public final class OtlpExport implements AutoCloseable {
                 .build();
         return SdkTracerProvider.builder()
                 .setResource(resource)
-                .addSpanProcessor(BatchSpanProcessor.builder(new WatchedSpans(to, new DeliveryEvents(events, "traces")))
-                        .setScheduleDelay(SOON)
-                        .build())
+                .addSpanProcessor(
+                        BatchSpanProcessor.builder(new MonitoredSpanExporter(to, new DeliveryEvents(events, "traces")))
+                                .setScheduleDelay(SOON)
+                                .build())
                 .build();
     }
 
@@ -138,10 +139,10 @@ public final class OtlpExport implements AutoCloseable {
                 .build();
         return SdkLoggerProvider.builder()
                 .setResource(resource)
-                .addLogRecordProcessor(
-                        BatchLogRecordProcessor.builder(new WatchedRecords(to, new DeliveryEvents(events, "logs")))
-                                .setScheduleDelay(SOON)
-                                .build())
+                .addLogRecordProcessor(BatchLogRecordProcessor.builder(
+                                new MonitoredLogExporter(to, new DeliveryEvents(events, "logs")))
+                        .setScheduleDelay(SOON)
+                        .build())
                 .build();
     }
 
@@ -156,19 +157,20 @@ public final class OtlpExport implements AutoCloseable {
         long began = nanos(clock.instant());
         return SdkMeterProvider.builder()
                 .setResource(resource)
-                .registerMetricReader(
-                        PeriodicMetricReader.builder(new WatchedMetrics(to, new DeliveryEvents(events, "metrics")))
-                                .setInterval(interval)
-                                .build())
+                .registerMetricReader(PeriodicMetricReader.builder(
+                                new MonitoredMetricExporter(to, new DeliveryEvents(events, "metrics")))
+                        .setInterval(interval)
+                        .build())
                 .registerMetricProducer(of -> collect(
-                        new MetricFrame(of, InstrumentationScopeInfo.create(SCOPE), began, nanos(clock.instant())),
+                        new MetricExportContext(
+                                of, InstrumentationScopeInfo.create(SCOPE), began, nanos(clock.instant())),
                         series))
                 .build();
     }
 
-    private static List<MetricData> collect(MetricFrame frame, Series series) {
-        List<MetricData> all = new ArrayList<>(new MeterFamilies(series.meters()).all(frame));
-        CollectedFamilies families = new CollectedFamilies(frame);
+    private static List<MetricData> collect(MetricExportContext frame, Series series) {
+        List<MetricData> all = new ArrayList<>(new MeterToOtlpConverter(series.meters()).all(frame));
+        OtlpMetricsCollector families = new OtlpMetricsCollector(frame);
         series.sources().get().forEach(source -> source.write(families));
         all.addAll(families.all());
         return all;

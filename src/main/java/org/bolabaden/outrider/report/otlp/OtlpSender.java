@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 import org.bolabaden.outrider.support.http.BlockingCaller;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /**
  * Posts what the SDK has encoded. It replaces the SDK's own sender, which tries only the first address of a name. The
@@ -32,7 +32,7 @@ final class OtlpSender implements HttpSender {
     private static final Set<Integer> REPEATED = Set.of(429, 502, 503, 504);
 
     private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
-    private final BlockingCaller caller = new BlockingCaller(HostRoots::sockets, LONGEST_ANSWER);
+    private final BlockingCaller caller = new BlockingCaller(SystemTrustManager::sockets, LONGEST_ANSWER);
     private final HttpSenderConfig config;
 
     private OtlpSender(HttpSenderConfig config) {

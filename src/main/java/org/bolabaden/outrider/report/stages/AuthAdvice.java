@@ -29,7 +29,7 @@ record AuthAdvice(RoutingStage discovery) {
     }
 
     private Optional<String> remedy(String host, String seen) {
-        return seen.contains(TRAEFIKS_ERROR) && StateReader.usesFinders()
+        return seen.contains(TRAEFIKS_ERROR) && NodeStateCollector.usesFinders()
                 ? discovery.routing().discovered().flatMap(details -> details.loginRemedy(host))
                 : Optional.empty();
     }

@@ -8,10 +8,10 @@ import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.config.distribution.DistributionStatus;
 import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.load.advice.IgnoredRegistryWarning;
 import org.bolabaden.outrider.config.registry.load.advice.ListenAdvice;
 import org.bolabaden.outrider.config.registry.load.advice.PortConflictWarning;
-import org.bolabaden.outrider.config.registry.load.advice.UnreadRegistry;
-import org.bolabaden.outrider.config.registry.running.HeldChange;
+import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
@@ -32,7 +32,7 @@ final class ConfigurationCauses {
 
     static List<Cause> of(Stages stages, Instant now) {
         ConfigurationCauses found = new ConfigurationCauses(now);
-        Optional<HeldChange> held = stages.registry().heldChange();
+        Optional<SuspiciousChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
             found.add(
                     CauseKind.REGISTRY_HELD,
@@ -64,7 +64,7 @@ final class ConfigurationCauses {
                 "Merge that file into the original, then delete it.");
         found.add(
                 CauseKind.UNREAD,
-                UnreadRegistry.of(stages.settings()),
+                IgnoredRegistryWarning.of(stages.settings()),
                 "an edit of services.yaml is not read",
                 "Move the file as shown, or delete it. bootstrap.sh then makes the link again.");
         stages.records()
@@ -103,7 +103,7 @@ final class ConfigurationCauses {
                     now));
         }
         stages.services().services().values().forEach(found::addOwnPort);
-        found.causes.addAll(ClosedPorts.causes(
+        found.causes.addAll(FirewalledPorts.causes(
                 stages.registry().directory(), stages.services().services().values(), now));
         return found.causes;
     }

@@ -62,7 +62,7 @@ record DnsAdvice(Stages stages, NodeName self) {
      * @param silent whether the node's Outrider is silent, which would otherwise put a deleted record back
      */
     private String remedy(NodeName node, boolean automatic, boolean silent) {
-        DeadAddresses dead = new DeadAddresses(
+        StaleDnsRecordAdvice dead = new StaleDnsRecordAdvice(
                 addresses(node).collect(Collectors.toSet()),
                 Stream.concat(Stream.of(self), stages.peers().fleet().alive().stream())
                         .filter(other -> !other.equals(node))

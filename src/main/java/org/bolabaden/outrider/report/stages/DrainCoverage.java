@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainRefusedException;
 import org.bolabaden.outrider.health.drain.DrainTarget;
-import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 
 /** Finds out whether a drain can move clients in a HAProxy whose file the user wrote. */
 record DrainCoverage(Stages stages) {
@@ -69,7 +69,7 @@ record DrainCoverage(Stages stages) {
     /** Returns the backends that cannot take over a drained backend's clients, because HAProxy keeps them out. */
     Set<BackendId> keptOut() {
         Set<String> steered = steering().backends().keySet();
-        Proxies proxies = stages.proxies();
+        EffectiveBackends proxies = stages.proxies();
         Set<BackendId> out = new HashSet<>();
         stages.plan().services().forEach((name, service) -> {
             if (steered.contains(name.value())) {

@@ -22,7 +22,7 @@ final class LocalContainerFaults {
 
     static List<NameFault> of(Stages stages) {
         return Stream.of(
-                        StateReader.usesFinders() ? found(stages) : Stream.<NameFault>empty(),
+                        NodeStateCollector.usesFinders() ? found(stages) : Stream.<NameFault>empty(),
                         unhealthy(stages),
                         stages.frontDoor().failedContainers().stream().map(new AuthAdvice(stages.discovery())::addedTo))
                 .flatMap(Function.identity())

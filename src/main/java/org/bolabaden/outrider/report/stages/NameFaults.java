@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -202,7 +202,7 @@ final class NameFaults {
                         .map(why -> noConnection(name, why)));
     }
 
-    private static NameFault noConnection(WatchedBackend name, FailureReason why) {
+    private static NameFault noConnection(DiscoveredBackend name, FailureReason why) {
         Backend backend = name.backend();
         return new NameFault(
                 OfferedRoute.hostOf(name.route()),

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.ServiceTree;
 import org.bolabaden.outrider.fleet.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.probe.socket.TcpActivities;
 import org.bolabaden.outrider.health.probe.socket.TcpActivity;
+import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 
 /**
  * Counts the WebSockets and gRPC streams that may still lead through this node's Traefik to a closed site.
@@ -40,7 +40,7 @@ record OpenStreamCounter(TraefikConfig traefik, TraefikMetrics metrics) {
 
     private long tunnels(List<TcpActivity> connections) {
         try {
-            List<TcpActivity> clients = TcpActivities.acceptedAt(clientPorts());
+            List<TcpActivity> clients = TcpInfoReader.acceptedAt(clientPorts());
             return connections.stream()
                     .filter(one -> clients.stream().anyMatch(one::mayBeTunnelOf))
                     .count();

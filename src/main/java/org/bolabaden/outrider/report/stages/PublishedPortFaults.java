@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.docker.ComposePortsLine;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.PortsLine;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -103,7 +103,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                         "a port that is published at another address",
                         container.place() + " on " + backend.node() + " publishes its port at "
                                 + ports.getFirst().address() + ", but the nodes connect to " + wanted,
-                        "Write " + PortsLine.of(wanted, ports.getFirst().inside())
+                        "Write " + ComposePortsLine.of(wanted, ports.getFirst().inside())
                                 + " into its Compose file, and run 'docker compose up -d'.",
                         false)));
     }

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.dns.update.PublicRecords;
+import org.bolabaden.outrider.apply.dns.update.DnsRecordsStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.sessions.RemainingSessionsCounter;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionCount;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.apply.render.OutputStage;
-import org.bolabaden.outrider.apply.traefik.RunningTraefik;
+import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
 import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
 import org.bolabaden.outrider.config.registry.Configuration;
@@ -38,18 +38,18 @@ import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.WantedServices;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
-import org.bolabaden.outrider.fleet.watch.ContainerWatch;
+import org.bolabaden.outrider.fleet.watch.RedundantCheckFilter;
 import org.bolabaden.outrider.health.drain.DrainStage;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.probe.RecentChecks;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlannerThread;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.report.frontdoor.EdgeCertificates;
 import org.bolabaden.outrider.report.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.report.history.HistoryStage;
@@ -80,7 +80,7 @@ public record Stages(
         RegistryStage registry,
         RoutingStage discovery,
         RecentChecks recentChecks,
-        ContainerWatch containers,
+        RedundantCheckFilter containers,
         CheckSharingStage sharing,
         HealthTracker health,
         HealthEventReporter healthEvents,
@@ -90,13 +90,13 @@ public record Stages(
         CertificateOrderer orderer,
         EdgeCertificates edgeCertificates,
         DrainStage drains,
-        PublicRecords records,
+        DnsRecordsStage records,
         PlannerThread planner,
         LatestPlan planned,
         ProxyFiles proxyFiles,
         OutputStage outputs,
         Optional<HaproxyStage> haproxy,
-        RunningTraefik traefik,
+        LiveRouterPlanner traefik,
         TraefikMetrics traefikMetrics,
         TraefikSessions traefikSessions,
         RequestCounter requests,
@@ -136,8 +136,8 @@ public record Stages(
     }
 
     /** Returns which backends really get new sessions. */
-    public Proxies proxies() {
-        return haproxy.map(HaproxyStage::proxies).orElse(Proxies.SILENT);
+    public EffectiveBackends proxies() {
+        return haproxy.map(HaproxyStage::proxies).orElse(EffectiveBackends.SILENT);
     }
 
     /** Returns HAProxy's state as last read; empty if it does not answer, or there is no HAProxy. */

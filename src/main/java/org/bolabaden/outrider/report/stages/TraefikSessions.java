@@ -24,8 +24,8 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.SiteClosure;
-import org.bolabaden.outrider.health.probe.socket.TcpActivities;
 import org.bolabaden.outrider.health.probe.socket.TcpActivity;
+import org.bolabaden.outrider.health.probe.socket.TcpInfoReader;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -198,7 +198,7 @@ public final class TraefikSessions {
 
     private static List<TcpActivity> connections(Collection<Drained> drained) {
         try {
-            return TcpActivities.ofOthersTo(drained.stream()
+            return TcpInfoReader.ofOthersTo(drained.stream()
                     .flatMap(backend -> backend.addresses().keySet().stream())
                     .collect(Collectors.toSet()));
         } catch (IOException untold) {

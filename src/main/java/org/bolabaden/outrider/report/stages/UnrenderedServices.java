@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.FileVersion;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
  * Finds the services that no proxy of this node knows, because the file that should have them could not be made. Their
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.LastResult;
 public final class UnrenderedServices {
     private static final Pattern BETWEEN_NAMES = Pattern.compile("[^a-z0-9._-]+");
 
-    private final LastResult<Set<String>> words = new LastResult<>();
+    private final MemoizedResult<Set<String>> words = new MemoizedResult<>();
 
     /**
      * Returns the names of the services that are missing because of this output.

@@ -46,7 +46,7 @@ public final class VerdictStage implements Stage {
     private final AtomicBoolean news = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
     // These four are guarded by this object's lock.
-    private @Nullable JudgedState last;
+    private @Nullable NodeStateWithVerdict last;
     private long lastNumber;
     private CrashLoops loops = CrashLoops.NONE;
     private UpdateTimers updates = UpdateTimers.NONE;
@@ -96,7 +96,7 @@ public final class VerdictStage implements Stage {
     }
 
     /** Returns the published verdict on a state that was read after this call began. Callers who wait together share one. */
-    public JudgedState judge() {
+    public NodeStateWithVerdict judge() {
         long before = begun.get();
         synchronized (this) {
             if (last == null || lastNumber <= before) {
@@ -108,10 +108,10 @@ public final class VerdictStage implements Stage {
         }
     }
 
-    private JudgedState judgeNow() {
+    private NodeStateWithVerdict judgeNow() {
         stale = Deadline.after(OLDEST);
         Stages all = stages.get();
-        NodeState state = new StateReader(all).read();
+        NodeState state = new NodeStateCollector(all).read();
         List<Set<String>> reports =
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
         reports.add(all.discovery().healthyRoutes().routes());
@@ -120,7 +120,7 @@ public final class VerdictStage implements Stage {
         updates = updates.after(present, state.now());
         loops = loops.after(present, state.now());
         Verdict advised = loops.addedTo(present).with(advice(all)::addedTo);
-        return new JudgedState(state, published.publish(all.history().dated(advised)));
+        return new NodeStateWithVerdict(state, published.publish(all.history().dated(advised)));
     }
 
     private static ContainerAdvice advice(Stages all) {

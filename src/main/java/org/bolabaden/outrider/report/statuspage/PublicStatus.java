@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.report.history.Uptime;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.Markup;
+import org.bolabaden.outrider.support.observe.HtmlEscaper;
 
 /** The public status, rendered as a page, as JSON and as badges. */
 record PublicStatus(String title, List<Row> services) {
@@ -45,7 +45,7 @@ record PublicStatus(String title, List<Row> services) {
                     <li><h3>%s</h3><p data-is="%s">%s %s</p><span class="hours" aria-hidden="true">%s</span>
                     <p class="quiet">24 hours: %s · 30 days: %s · a year: %s</p></li>
                     """.formatted(
-                            Markup.text(name),
+                            HtmlEscaper.text(name),
                             condition.word(),
                             condition.symbol(),
                             word(),
@@ -67,7 +67,7 @@ record PublicStatus(String title, List<Row> services) {
                     <rect width="%3$d" height="20" fill="%4$s"/><rect width="%5$d" height="20" fill="#2b333c"/>
                     <g fill="#fff" font-family="Verdana,sans-serif" font-size="11" text-anchor="middle">
                     <text x="%6$d" y="14">%1$s</text><text x="%7$d" y="14">%2$s</text></g></svg>
-                    """.formatted(Markup.text(name), value, left + right, colour, left, left / 2, left + right / 2);
+                    """.formatted(HtmlEscaper.text(name), value, left + right, colour, left, left / 2, left + right / 2);
         }
     }
 
@@ -103,7 +103,7 @@ record PublicStatus(String title, List<Row> services) {
                 <body><main class="public"><h1>%1$s</h1>
                 <section id="summary" data-is="%2$s"><h2 id="headline">%3$s</h2></section><ul>%4$s</ul></main></body></html>
                 """.formatted(
-                        Markup.text(title),
+                        HtmlEscaper.text(title),
                         worst().word(),
                         headline(),
                         services.stream().map(Row::html).collect(Collectors.joining()));

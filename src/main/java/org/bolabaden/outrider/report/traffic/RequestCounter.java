@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
+import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
@@ -48,7 +48,7 @@ public final class RequestCounter implements MetricsWriter.Source {
      */
     public record Inputs(
             Supplier<Registry> registry,
-            Optional<HaproxyRequests> haproxy,
+            Optional<HaproxyRequestCounter> haproxy,
             TraefikMetrics traefik,
             Supplier<Optional<TraefikConfig>> routers,
             HealthCheckCounter checks,
@@ -61,7 +61,7 @@ public final class RequestCounter implements MetricsWriter.Source {
     @Override
     public void write(MetricsWriter out) {
         if (!haproxyRests.hasPassed()) {
-            inputs.haproxy().ifPresent(HaproxyRequests::refresh);
+            inputs.haproxy().ifPresent(HaproxyRequestCounter::refresh);
         }
         if (!traefikRests.hasPassed()) {
             inputs.traefik().refresh();
@@ -78,8 +78,8 @@ public final class RequestCounter implements MetricsWriter.Source {
 
     private synchronized List<ServiceTotals> update() {
         Registry registry = inputs.registry().get();
-        Map<ServiceName, HaproxyRequests.OfService> haproxy =
-                inputs.haproxy().map(HaproxyRequests::take).orElse(Map.of());
+        Map<ServiceName, HaproxyRequestCounter.OfService> haproxy =
+                inputs.haproxy().map(HaproxyRequestCounter::take).orElse(Map.of());
         haproxy.forEach((service, counted) -> {
             if (!counted.grown().equals(RequestCounts.NONE)) {
                 totals.merge(service, inputs.checks().atHaproxy.without(service, counted.grown()), RequestCounts::plus);
@@ -120,6 +120,6 @@ public final class RequestCounter implements MetricsWriter.Source {
                 .flatMap(service -> service.backends().stream())
                 .filter(backend -> !backend.local())
                 .flatMap(backend -> inputs.lastCheck().apply(backend.id()).stream())
-                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != Hops.ABSENT));
+                .noneMatch(result -> result.passed() || (result.status() != 0 && result.status() != HopHeaders.ABSENT));
     }
 }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.report.traffic;
 
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequests;
+import org.bolabaden.outrider.apply.haproxy.traffic.HaproxyRequestCounter;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.Traffic;
@@ -16,7 +16,7 @@ public record ServiceTotals(
         ServiceName service,
         RequestCounts counts,
         long failedChecks,
-        Optional<HaproxyRequests.OfService> haproxy,
+        Optional<HaproxyRequestCounter.OfService> haproxy,
         boolean traefik) {
 
     /** Returns true if a proxy reports the service's requests now. */
@@ -25,7 +25,7 @@ public record ServiceTotals(
     }
 
     boolean isHttp() {
-        return traefik || haproxy.map(HaproxyRequests.OfService::http).orElse(false);
+        return traefik || haproxy.map(HaproxyRequestCounter.OfService::http).orElse(false);
     }
 
     /** Over HTTP a failed connection is answered with 503, so 5xx covers it. */
@@ -35,6 +35,6 @@ public record ServiceTotals(
                 isHttp()
                         ? counts.responses5xx()
                         : counts.haproxy().connect() + counts.haproxy().response(),
-                haproxy.map(HaproxyRequests.OfService::sessions).orElse(0L));
+                haproxy.map(HaproxyRequestCounter.OfService::sessions).orElse(0L));
     }
 }

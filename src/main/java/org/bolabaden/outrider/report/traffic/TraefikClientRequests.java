@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.CheckCountReports.Checked;
-import org.bolabaden.outrider.fleet.traefik.TraefikSeries;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 
 /** Finds, among all that this node's Traefik counts, the visitors' requests that no other node counts. Pure; not thread-safe. */
@@ -19,11 +19,11 @@ final class TraefikClientRequests {
     // So many checks of one container may a node make before it has told of them.
     private static final int HELD_FOR_A_NODE = 5;
 
-    private final LastResult<RouterServices> mapping = new LastResult<>();
+    private final MemoizedResult<SeriesToServiceMapper> mapping = new MemoizedResult<>();
     private final Map<Checked, ProbeDeduction> held = new HashMap<>();
 
     // The last requests of a container are read after its router has gone, so the mapping before is asked too.
-    private Optional<RouterServices> earlier = Optional.empty();
+    private Optional<SeriesToServiceMapper> earlier = Optional.empty();
 
     /**
      * What has happened since the last time.
@@ -37,7 +37,7 @@ final class TraefikClientRequests {
     record Input(
             Registry registry,
             Optional<TraefikConfig> traefik,
-            Optional<Map<TraefikSeries, RequestCounts>> grown,
+            Optional<Map<TraefikMetricKey, RequestCounts>> grown,
             long grownAt,
             Map<Checked, RequestCounts> checks,
             Predicate<ServiceName> unserved,
@@ -45,9 +45,9 @@ final class TraefikClientRequests {
 
     /** Returns the requests that count from now on. */
     Map<ServiceName, RequestCounts> next(Input input) {
-        Supplier<RouterServices> routers = () -> mapping.of(
+        Supplier<SeriesToServiceMapper> routers = () -> mapping.of(
                 List.of(input.registry(), input.traefik()),
-                () -> new RouterServices(input.registry(), input.traefik()));
+                () -> new SeriesToServiceMapper(input.registry(), input.traefik()));
         Map<ServiceName, RequestCounts> visitors = new HashMap<>();
         input.grown().ifPresent(grown -> read(input, grown, routers, visitors));
         input.checks()
@@ -64,8 +64,8 @@ final class TraefikClientRequests {
 
     private void read(
             Input input,
-            Map<TraefikSeries, RequestCounts> grown,
-            Supplier<RouterServices> routers,
+            Map<TraefikMetricKey, RequestCounts> grown,
+            Supplier<SeriesToServiceMapper> routers,
             Map<ServiceName, RequestCounts> visitors) {
         Map<Checked, RequestCounts> ofContainers = new HashMap<>();
         grown.forEach((series, counts) -> counted(series, routers.get()).ifPresent(found -> {
@@ -90,7 +90,7 @@ final class TraefikClientRequests {
         }
     }
 
-    private Optional<RouterServices.Counted> counted(TraefikSeries series, RouterServices routers) {
+    private Optional<SeriesToServiceMapper.Counted> counted(TraefikMetricKey series, SeriesToServiceMapper routers) {
         return routers.ofContainer(series)
                 .or(() -> routers.ofOwnRouter(series))
                 .or(() -> earlier.flatMap(before -> before.ofContainer(series)));

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.docker.LabelRequests;
+import org.bolabaden.outrider.fleet.docker.LabelClaims;
 import org.bolabaden.outrider.fleet.docker.UpdateAnnouncement;
 import org.bolabaden.outrider.fleet.gone.AbsenceReason;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
@@ -22,14 +22,14 @@ public final class AnnouncedUpdates {
         Map<String, UpdateAnnouncement> steps = new HashMap<>();
         UpdateAnnouncement.read(reports.stream().flatMap(Set::stream))
                 .forEach((note, requests) ->
-                        names(plan, new LabelRequests(requests)).forEach(name -> steps.putIfAbsent(name, note)));
+                        names(plan, new LabelClaims(requests)).forEach(name -> steps.putIfAbsent(name, note)));
         PlannedRouting.of(plan).gone().all().stream()
                 .filter(gone -> gone.isDown() && gone.missing().absence() == AbsenceReason.CRASHED)
                 .forEach(gone -> steps.remove(gone.service().value()));
         return steps;
     }
 
-    private static Stream<String> names(Plan plan, LabelRequests asked) {
+    private static Stream<String> names(Plan plan, LabelClaims asked) {
         Set<String> served = ServiceHosts.of(plan).keySet();
         return Stream.of(
                         plan.services().values().stream()

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.ContainerTroubles;
+import org.bolabaden.outrider.fleet.docker.PauseAndCrashDetector;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -76,7 +76,7 @@ public record ContainerAdvice(Map<NodeName, OfNode> nodes) {
                                 .map(one -> new Named(
                                         node.getKey(),
                                         one.name(),
-                                        ContainerTroubles.words(
+                                        PauseAndCrashDetector.words(
                                                 one.name(), node.getValue().report()))))
                 .sorted(Comparator.comparing((Named one) -> one.trouble().isEmpty())
                         .thenComparing(Named::log))

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.observe.NameList;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /**
  * Finds the services that go down again and again, and gives each one cause that lasts through its short recoveries. The
@@ -118,7 +118,7 @@ public final class CrashLoops {
                 atBestTrouble(verdict.condition()),
                 otherOutage
                         ? verdict.headline()
-                        : NameList.of(names) + (names.size() == 1 ? " keeps" : " keep") + " going down",
+                        : NameListFormatter.of(names) + (names.size() == 1 ? " keeps" : " keep") + " going down",
                 Stream.concat(verdict.causes().stream(), loops.stream())
                         .sorted(Comparator.comparing(Cause::condition))
                         .toList(),

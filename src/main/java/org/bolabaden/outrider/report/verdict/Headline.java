@@ -8,7 +8,7 @@ import java.util.Set;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.NameList;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /** The one sentence at the top of the overview. It says first of all what visitors experience. */
 record Headline(Condition condition, String text) {
@@ -32,7 +32,7 @@ record Headline(Condition condition, String text) {
             return new Headline(
                     Condition.DOWN,
                     are(words, down) + " down: "
-                            + NameList.of(down.stream().sorted().toList()) + because(causes, down));
+                            + NameListFormatter.of(down.stream().sorted().toList()) + because(causes, down));
         }
         // Entries with the condition WELL are only notes, so they are skipped when the headline is chosen.
         Optional<Cause> worst = causes.stream()
@@ -95,7 +95,8 @@ record Headline(Condition condition, String text) {
         }
         if (!updating.isEmpty()) {
             return new Headline(
-                    Condition.PLANNED, NameList.of(updating) + (updating.size() == 1 ? " is" : " are") + " updating");
+                    Condition.PLANNED,
+                    NameListFormatter.of(updating) + (updating.size() == 1 ? " is" : " are") + " updating");
         }
         if (!unknown.isEmpty()) {
             return new Headline(Condition.UNKNOWN, are(words, unknown) + " being checked");

@@ -124,7 +124,7 @@ final class NodeCauses {
             failed.add(node.name());
         }
         List<String> services = cut ? judged.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
-        causes.add(LinkCause.of(words, node, link, services));
+        causes.add(BrokenLinkCause.of(words, node, link, services));
         if (node.contact() == Contact.SILENT) {
             causes.add(silent(node));
         }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
 
@@ -31,13 +31,13 @@ public record NodeState(
         Instant now,
         Plan plan,
         Map<BackendId, BackendHealth> health,
-        Proxies proxies,
+        EffectiveBackends proxies,
         EventSilences planned,
         List<VerdictInput.OfNode> nodes,
         Optional<SuspectedPartition> isolation,
         Map<BackendId, Instant> downSince,
         List<Cause> failures,
-        EdgeEvidence edge,
+        LocalProxyEvidence edge,
         Findings findings) {
 
     /** Returns this state with other findings, such as {@link Findings#NONE}. */

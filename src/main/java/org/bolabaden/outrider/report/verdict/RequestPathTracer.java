@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -37,7 +37,7 @@ public final class RequestPathTracer {
         this.destination = destination;
         this.verdict = verdict;
         this.faults = state.faults().stream().filter(this::concerns).toList();
-        this.way = Optional.ofNullable(new NameEvidence(state, new ServiceFacts(state).all())
+        this.way = Optional.ofNullable(new HostNameEvaluator(state, new ServiceFacts(state).all())
                 .all()
                 .get(destination.map(to -> to.service().name().value()).orElse(host)));
     }
@@ -69,7 +69,7 @@ public final class RequestPathTracer {
 
     /** Returns true if DNS could know the name. */
     public boolean hasFullName() {
-        return NameSet.isName(host) && host.contains(".") && !host.startsWith("*");
+        return CertificateDomains.isName(host) && host.contains(".") && !host.startsWith("*");
     }
 
     /**

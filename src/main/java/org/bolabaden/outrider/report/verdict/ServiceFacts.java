@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -33,15 +33,15 @@ record ServiceFacts(NodeState state) {
     }
 
     /** Returns true if the plan has one server for all clients, and the proxy sends clients to another. */
-    static boolean servesBesidePrimary(ServicePlan service, Proxies proxies) {
+    static boolean servesBesidePrimary(ServicePlan service, EffectiveBackends proxies) {
         if (!service.exclusive() || service.servers().stream().noneMatch(ServerPlan::serving)) {
             return false;
         }
-        Proxies.Served served = proxies.served(service);
+        EffectiveBackends.Served served = proxies.served(service);
         return service.servers().stream().anyMatch(server -> served.serving(server) && !server.serving());
     }
 
-    private VerdictInput.OfService service(ServicePlan one, Proxies.Served served) {
+    private VerdictInput.OfService service(ServicePlan one, EffectiveBackends.Served served) {
         Service service = one.service();
         boolean site = service.section() == Section.HTTP;
         Optional<String> deadProxy = state.self().deadProxies().containsKey(VerdictInput.HAPROXY)
@@ -55,7 +55,8 @@ record ServiceFacts(NodeState state) {
                 one.servers().stream()
                         .filter(server -> isExpected(server.backend())
                                 || (deadProxy.isPresent() ? server.serving() : served.serving(server)))
-                        .map(server -> backend(server, deadProxy.isPresent() ? Proxies.Served.AS_PLANNED : served))
+                        .map(server ->
+                                backend(server, deadProxy.isPresent() ? EffectiveBackends.Served.AS_PLANNED : served))
                         .toList(),
                 service.dependsOn().stream().map(ServiceName::value).toList(),
                 one.panic(),
@@ -90,12 +91,12 @@ record ServiceFacts(NodeState state) {
                 passed.service().name().value(), false, backends, List.of(), Optional.empty(), deadProxy);
     }
 
-    private VerdictInput.OfBackend backend(ServerPlan server, Proxies.Served served) {
+    private VerdictInput.OfBackend backend(ServerPlan server, EffectiveBackends.Served served) {
         Backend backend = server.backend();
         BackendVerdict verdict = Objects.requireNonNullElseGet(
                         state.health().get(backend.id()), () -> BackendHealth.unverified(state.now()))
                 .verdict();
-        Optional<Proxies.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
+        Optional<EffectiveBackends.Out> out = verdict.alive() ? served.out(server) : Optional.empty();
         Optional<FailureReason> failure = out.isEmpty() ? verdict.evidence().lastFailure() : Optional.empty();
         return new VerdictInput.OfBackend(
                 backend.id().endpoint().toString(),
@@ -105,7 +106,7 @@ record ServiceFacts(NodeState state) {
                 failure.filter(why -> NO_HOST.contains(why.kind())).isPresent(),
                 state.planned().reason(backend).isPresent() || backend.isPaused(),
                 out.isPresent() ? state.now() : state.downSince().getOrDefault(backend.id(), verdict.since()),
-                out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
+                out.map(EffectiveBackends.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
                 failure.map(_ -> state.findings().checks().get(backend.id())));
     }
 }

@@ -39,7 +39,7 @@ public record Verdict(
 
     /** Returns the verdict on every name that anything asks for, of which those are being updated. Pure. */
     public static Verdict of(NodeState state, Set<String> updating) {
-        StateFacts facts = new StateFacts(state);
+        VerdictInputBuilder facts = new VerdictInputBuilder(state);
         return new NodeEvaluator(facts.facts(), facts.names(updating)).verdict();
     }
 

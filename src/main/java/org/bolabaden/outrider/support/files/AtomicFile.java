@@ -117,7 +117,7 @@ public final class AtomicFile {
             Path file, byte[] content, Function<Optional<Set<PosixFilePermission>>, Set<PosixFilePermission>> mode)
             throws IOException {
         Path target = target(file);
-        Optional<Path> drafts = DraftDirectory.beside(target);
+        Optional<Path> drafts = StagingDirectory.beside(target);
         Pattern leftovers = Pattern.compile(Pattern.quote("." + target.getFileName()) + UNFINISHED);
         removeLeftovers(directory(target), leftovers);
         if (drafts.isPresent()) {

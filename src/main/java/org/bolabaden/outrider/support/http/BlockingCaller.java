@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.bolabaden.outrider.support.names.BlockingHappyEyeballs;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.names.SocketRace;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -58,7 +58,7 @@ public final class BlockingCaller {
         boolean secure = "https".equalsIgnoreCase(url.getScheme());
         String host = HostResolver.withoutBrackets(url.getHost());
         int port = url.getPort() >= 0 ? url.getPort() : secure ? HTTPS : HTTP;
-        try (Socket plain = SocketRace.connect(host, port, lastGood, end)) {
+        try (Socket plain = BlockingHappyEyeballs.connect(host, port, lastGood, end)) {
             lastGood = Optional.of(plain.getInetAddress());
             plain.setTcpNoDelay(true);
             // A socket's own timeout covers neither writing nor a server that sends byte by byte.

@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Sends single HTTP requests, each on its own connection and within a deadline. */
 public final class HttpCaller {
@@ -76,7 +76,7 @@ public final class HttpCaller {
         // The connection's own limits end later, so that a silent server always fails by the deadline.
         int later = (int) deadline.plus(MARGIN).toMillis();
         if (Boolean.TRUE.equals(request.isSsl()) && !tls.isTrustAll() && tls.getTrustOptions() == null) {
-            tls.setTrustOptions(HostRoots.options(Optional.empty()));
+            tls.setTrustOptions(SystemTrustManager.options(Optional.empty()));
         }
         HttpClient client = vertx.createHttpClient(tls.setKeepAlive(false)
                 .setConnectTimeout(later)

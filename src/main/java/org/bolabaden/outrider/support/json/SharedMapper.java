@@ -47,7 +47,7 @@ final class SharedMapper {
 
     private static SimpleModule ownTypes() {
         SimpleModule module = new SimpleModule("outrider");
-        module.setDeserializers(new SkippingLists());
+        module.setDeserializers(new LenientListDeserializer());
         return module.addSerializer(Instant.class, ToStringSerializer.instance)
                 .addDeserializer(Instant.class, new IsoInstant());
     }

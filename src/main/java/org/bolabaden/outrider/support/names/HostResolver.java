@@ -127,9 +127,10 @@ public final class HostResolver {
     private <T> Future<T> connect(String host, Function<InetAddress, Future<T>> connect, Consumer<T> close) {
         return of(host).compose(addresses -> addresses.size() == 1
                 ? connect.apply(addresses.getFirst())
-                : AddressRace.run(AddressRace.order(nameless(addresses), lastGood(host)), connect, close)
+                : HappyEyeballsConnector.run(
+                                HappyEyeballsConnector.order(nameless(addresses), lastGood(host)), connect, close)
                         .onSuccess(won -> answered(host, won.address()))
-                        .map(AddressRace.Won::connection));
+                        .map(HappyEyeballsConnector.Won::connection));
     }
 
     /** Drops the name from each address, because Vert.x keeps one pool of connections for all addresses that carry the same name. */

@@ -134,7 +134,7 @@ public final class Commands implements AutoCloseable {
             builder.environment().clear();
         }
         builder.environment().putAll(environment);
-        Descriptors.require();
+        FileDescriptorGuard.require();
         Process process = builder.start();
         process.getOutputStream().close();
         return process;

@@ -21,7 +21,7 @@ public final class Signals {
         handle("HUP", () -> signals.hangup.set(true));
         // These get a handler and are not set to "ignore", which every command that Outrider starts would inherit.
         handle("USR1", () -> {});
-        if (Build.IS_NATIVE) {
+        if (NativeImageDetector.IS_NATIVE) {
             // A JVM uses this signal itself, and survives a stray one.
             handle("USR2", () -> {});
         }

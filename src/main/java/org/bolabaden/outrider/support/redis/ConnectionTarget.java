@@ -3,16 +3,16 @@ package org.bolabaden.outrider.support.redis;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * The address, login and TLS settings of a connection to Redis. Equal targets share one connection.
  *
  * @param login empty for no login
- * @param tls {@link CheckTls#OFF} for plain TCP
+ * @param tls {@link HealthCheckTlsSettings#OFF} for plain TCP
  * @param use when the login is sent
  */
-public record ConnectionTarget(Endpoint address, Optional<Login> login, CheckTls tls, LoginUse use) {
+public record ConnectionTarget(Endpoint address, Optional<Login> login, HealthCheckTlsSettings tls, LoginUse use) {
     /** Says when a configured login is sent to the server. */
     public enum LoginUse {
         /** The login is required: the connection fails if the server refuses it. */

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.secret.Login;
 import org.bolabaden.outrider.support.secret.SecretFile;
-import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.HostnameVerification;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.bolabaden.outrider.support.tls.VertxPemFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,7 @@ public record RedisConnector(
         tcp.setSsl(true)
                 .setHostnameVerificationAlgorithm("HTTPS")
                 .setSslEngineOptions(new HostnameVerification(target.serverName()));
-        tcp.setTrustOptions(HostRoots.options(target.tls().ca()));
+        tcp.setTrustOptions(SystemTrustManager.options(target.tls().ca()));
         target.tls().credentials().ifPresent(own -> tcp.setKeyCertOptions(VertxPemFiles.credentials(own)));
     }
 

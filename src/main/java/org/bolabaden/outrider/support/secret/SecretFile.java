@@ -9,8 +9,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.bolabaden.outrider.support.observe.QuotableText;
-import org.bolabaden.outrider.support.observe.SavedText;
 import org.bolabaden.outrider.support.observe.SecretsInUse;
+import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
 /**
  * Reads a secret from a file that only its owner can write. A file that others can write is refused, because they could
@@ -35,7 +35,7 @@ public final class SecretFile {
      *     the file but not its content
      */
     public static String read(Path file, int longest) throws IOException {
-        SavedText saved = SavedText.of(bytes(file, longest));
+        TextFileDecoder saved = TextFileDecoder.of(bytes(file, longest));
         if (!saved.isWhole()) {
             long line = saved.text().chars().filter(c -> c == '\n').count() + 1;
             throw new IOException(
@@ -67,14 +67,14 @@ public final class SecretFile {
      * @throws IOException as {@link #read}
      */
     public static String readAscii(Path file, int longest) throws IOException {
-        return SavedText.ofAscii(bytes(file, longest));
+        return TextFileDecoder.ofAscii(bytes(file, longest));
     }
 
     private static byte[] bytes(Path file, int longest) throws IOException {
         try {
             requireKept(file);
-            return PlainFile.bytes(file, longest);
-        } catch (PlainFile.UnfitException unfit) {
+            return RegularFileReader.bytes(file, longest);
+        } catch (RegularFileReader.UnfitException unfit) {
             throw new IOException(file + ": " + unfit.getMessage() + ", so it cannot be used as a secret", unfit);
         } catch (NoSuchFileException missing) {
             throw new IOException(QuotableText.missing(file) + ": no such file", missing);

@@ -27,7 +27,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.bolabaden.outrider.support.observe.QuotableText;
-import org.bolabaden.outrider.support.secret.PlainFile;
+import org.bolabaden.outrider.support.secret.RegularFileReader;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /** Reads certificates and keys from PEM files. */
@@ -81,7 +81,7 @@ public final class PemFiles {
             return switch (cause) {
                 case NoSuchFileException missing -> "no such file";
                 case AccessDeniedException denied -> "may not be read by this user";
-                case PlainFile.UnfitException unfit -> String.valueOf(unfit.getMessage());
+                case RegularFileReader.UnfitException unfit -> String.valueOf(unfit.getMessage());
                 case UnusablePemException ours -> String.valueOf(ours.getMessage());
                 // The cause's message is left out, because it may quote the file's content.
                 default -> cause.getClass().getSimpleName();
@@ -95,7 +95,8 @@ public final class PemFiles {
     }
 
     /** Returns the current stamps of the CA, certificate and key files. */
-    public static List<Stamp> stamps(Optional<Path> authorities, Optional<CheckTls.Credentials> credentials) {
+    public static List<Stamp> stamps(
+            Optional<Path> authorities, Optional<HealthCheckTlsSettings.Credentials> credentials) {
         return Stream.concat(
                         authorities.stream().map(file -> stamp(Purpose.AUTHORITIES, file)),
                         credentials.stream()
@@ -124,7 +125,7 @@ public final class PemFiles {
     }
 
     /** Returns key managers that present the certificate, under the name {@link #ALIAS}. */
-    public static KeyManager[] credentials(CheckTls.Credentials files) {
+    public static KeyManager[] credentials(HealthCheckTlsSettings.Credentials files) {
         try {
             KeyStore store = empty();
             Certificate[] chain = certificates(files.certificate()).toArray(Certificate[]::new);
@@ -198,7 +199,7 @@ public final class PemFiles {
     }
 
     private static String text(Path file) throws IOException {
-        return new String(PlainFile.bytes(file, LARGEST), StandardCharsets.ISO_8859_1);
+        return new String(RegularFileReader.bytes(file, LARGEST), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns DER as a block of PEM text with that label. */

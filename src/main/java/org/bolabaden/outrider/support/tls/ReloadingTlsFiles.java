@@ -19,7 +19,7 @@ import javax.net.ssl.X509KeyManager;
  * ones stay in force.
  */
 public final class ReloadingTlsFiles {
-    private final Optional<CheckTls.Credentials> own;
+    private final Optional<HealthCheckTlsSettings.Credentials> own;
     private final Optional<Path> trusted;
     private volatile Optional<X509ExtendedKeyManager> credentials;
     private volatile Optional<X509ExtendedTrustManager> authorities;
@@ -49,7 +49,7 @@ public final class ReloadingTlsFiles {
      *
      * @throws PemFiles.UnreadableException when one cannot be used
      */
-    public ReloadingTlsFiles(Optional<CheckTls.Credentials> own, Optional<Path> trusted) {
+    public ReloadingTlsFiles(Optional<HealthCheckTlsSettings.Credentials> own, Optional<Path> trusted) {
         this.own = own;
         this.trusted = trusted;
         stamps = PemFiles.stamps(trusted, own);
@@ -97,7 +97,7 @@ public final class ReloadingTlsFiles {
         return inARow == 2 ? new Look.Unusable(why) : new Look.Same();
     }
 
-    private static X509ExtendedKeyManager credentials(CheckTls.Credentials files) {
+    private static X509ExtendedKeyManager credentials(HealthCheckTlsSettings.Credentials files) {
         return Stream.of(PemFiles.credentials(files))
                 .filter(X509ExtendedKeyManager.class::isInstance)
                 .map(X509ExtendedKeyManager.class::cast)

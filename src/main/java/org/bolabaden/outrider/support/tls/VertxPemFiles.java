@@ -27,7 +27,7 @@ public final class VertxPemFiles {
     }
 
     /** Returns the options with which a client presents this certificate. */
-    public static PemKeyCertOptions credentials(CheckTls.Credentials files) {
+    public static PemKeyCertOptions credentials(HealthCheckTlsSettings.Credentials files) {
         return new PemKeyCertOptions() {
             @Override
             public KeyManagerFactory getKeyManagerFactory(Vertx vertx) throws Exception {

@@ -7,12 +7,12 @@ import static org.bolabaden.outrider.apply.certificates.CertificateRankingTest.c
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.Test;
 
 class CertificateChoiceTest {
-    private static final NameSet SHOP = NameSet.of("shop.example.org");
+    private static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
 
     private static List<CertificateFacts> served(CertificateFacts... all) {
         return Stream.of(all)
@@ -22,7 +22,7 @@ class CertificateChoiceTest {
 
     @Test
     void anExpiredCertificateDoesNotHideAValidWildcard() {
-        CertificateFacts wild = certificate(NameSet.of("*.example.org"), -60, 30, 'a');
+        CertificateFacts wild = certificate(CertificateDomains.of("*.example.org"), -60, 30, 'a');
 
         assertThat(served(certificate(SHOP, -8, -1, 'b'), wild)).containsExactly(wild);
     }
@@ -31,13 +31,14 @@ class CertificateChoiceTest {
     void anExpiredWildcardDoesNotHideAValidCertificate() {
         CertificateFacts exact = certificate(SHOP, -60, 30, 'a');
 
-        assertThat(served(certificate(NameSet.of("*.example.org"), -8, -1, 'b'), exact))
+        assertThat(served(certificate(CertificateDomains.of("*.example.org"), -8, -1, 'b'), exact))
                 .containsExactly(exact);
     }
 
     @Test
     void aCertificateWithOneMoreNameReplacesTheOlderOne() {
-        CertificateFacts expanded = certificate(NameSet.of("shop.example.org", "www.example.org"), -1, 89, 'a');
+        CertificateFacts expanded =
+                certificate(CertificateDomains.of("shop.example.org", "www.example.org"), -1, 89, 'a');
 
         assertThat(served(certificate(SHOP, -30, 60, 'b'), expanded)).containsExactly(expanded);
     }

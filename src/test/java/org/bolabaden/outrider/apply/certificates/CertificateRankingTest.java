@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.Test;
 
 class CertificateRankingTest {
     static final Instant NOW = Instant.parse("2027-03-01T00:00:00Z");
-    private static final NameSet SHOP = NameSet.of("shop.example.org");
+    private static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
 
-    static CertificateFacts certificate(NameSet names, int fromDay, int toDay, char fingerprint) {
+    static CertificateFacts certificate(CertificateDomains names, int fromDay, int toDay, char fingerprint) {
         return new CertificateFacts(
                 names,
                 NOW.plus(Duration.ofDays(fromDay)),
@@ -55,7 +55,7 @@ class CertificateRankingTest {
 
     @Test
     void aWildcardCoversExactlyOneLabel() {
-        NameSet wild = NameSet.of("*.Example.org");
+        CertificateDomains wild = CertificateDomains.of("*.Example.org");
 
         assertThat(List.of("a.example.org", "A.EXAMPLE.org", "*.example.org", "example.org", "a.b.example.org"))
                 .filteredOn(wild::covers)

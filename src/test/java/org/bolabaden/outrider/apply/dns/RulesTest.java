@@ -127,12 +127,13 @@ class RulesTest {
         InetAddress other = InetAddress.ofLiteral("203.0.113.2");
         InetAddress six = InetAddress.ofLiteral("2001:db8::1");
 
-        assertThat(AddressVote.of(List.of(OURS, OURS, other), RecordType.A, 2)).contains(OURS);
-        assertThat(AddressVote.of(List.of(OURS, OURS, other, other), RecordType.A, 2))
+        assertThat(PublicIpVote.of(List.of(OURS, OURS, other), RecordType.A, 2)).contains(OURS);
+        assertThat(PublicIpVote.of(List.of(OURS, OURS, other, other), RecordType.A, 2))
                 .isEmpty();
-        assertThat(AddressVote.of(List.of(OURS, other), RecordType.A, 2)).isEmpty();
-        assertThat(AddressVote.of(List.of(OURS, OURS, six), RecordType.AAAA, 1)).contains(six);
-        assertThat(AddressVote.of(List.of(), RecordType.A, 1)).isEmpty();
+        assertThat(PublicIpVote.of(List.of(OURS, other), RecordType.A, 2)).isEmpty();
+        assertThat(PublicIpVote.of(List.of(OURS, OURS, six), RecordType.AAAA, 1))
+                .contains(six);
+        assertThat(PublicIpVote.of(List.of(), RecordType.A, 1)).isEmpty();
     }
 
     @ParameterizedTest

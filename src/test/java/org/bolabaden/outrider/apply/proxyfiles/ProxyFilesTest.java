@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.AfterEach;
@@ -43,8 +43,10 @@ class ProxyFilesTest {
 
     private void plan(long number, Path place, Map<RouterFile, Optional<OwnRouters>> routers)
             throws InterruptedException {
-        OwnFiles.Authorities copy = new OwnFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
-        files.follow(number, new OwnFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
+        PlannedAuxiliaryFiles.Authorities copy =
+                new PlannedAuxiliaryFiles.Authorities(place.resolve("outrider-nodes.pem"), "certificates");
+        files.follow(
+                number, new PlannedAuxiliaryFiles(List.of(place.resolve("outrider.yaml")), routers, Optional.of(copy)));
         files.await(number);
     }
 
@@ -69,11 +71,11 @@ class ProxyFilesTest {
 
     @Test
     void theFileForKeepalivedExistsWhileTheNodeIsDrained() throws Exception {
-        files.follow(1, OwnFiles.NONE.withDrain(directory, true));
+        files.follow(1, PlannedAuxiliaryFiles.NONE.withDrain(directory, true));
         files.await(1);
         assertThat(directory.resolve("drained")).hasContent("1");
 
-        files.follow(2, OwnFiles.NONE.withDrain(directory, false));
+        files.follow(2, PlannedAuxiliaryFiles.NONE.withDrain(directory, false));
         files.await(2);
         assertThat(directory.resolve("drained")).doesNotExist();
     }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.model.HopModel;
 import org.bolabaden.outrider.apply.render.model.OneAtATimeModel;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.endtoend.rig.HttpMessage;
 import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
 import org.bolabaden.outrider.support.process.FreePorts;
@@ -318,8 +318,8 @@ class HopInHaproxyTest {
                 "shop.test",
                 "X-Forwarded-For",
                 VISITOR,
-                HopNames.HEADER,
-                HopNames.request(KEY, NODE, backend)));
+                HopBackendNames.HEADER,
+                HopBackendNames.request(KEY, NODE, backend)));
         headers.putAll(more);
         new HttpMessage(method + " / HTTP/1.1", headers, "").writeTo(socket.getOutputStream());
     }

@@ -63,7 +63,7 @@ final class OutputsFixture {
     RenderLimits rendering = RenderLimits.DEFAULT;
     TemplateModel model = TestModels.model(100, "redis");
     private Commands commands = new Commands();
-    private Outputs outputs;
+    private OutputUpdater outputs;
     private volatile Runnable judged = () -> {};
 
     OutputsFixture(Path directory) throws IOException {
@@ -84,7 +84,7 @@ final class OutputsFixture {
     void restart() {
         commands.close();
         commands = new Commands();
-        outputs = new Outputs(
+        outputs = new OutputUpdater(
                 new Renderer(rendering),
                 new OutputStore(stateDir, events::add, () -> now),
                 checks,
@@ -126,7 +126,7 @@ final class OutputsFixture {
     }
 
     List<OutputStatus> all() {
-        return outputs.apply(templates, template -> model, Outputs.Mode.NORMAL);
+        return outputs.apply(templates, template -> model, OutputUpdater.Mode.NORMAL);
     }
 
     /** What a round that breaks off would be blamed on. */
@@ -139,7 +139,8 @@ final class OutputsFixture {
     }
 
     OutputStatus force() {
-        return outputs.apply(templates, template -> model, Outputs.Mode.FORCE).getFirst();
+        return outputs.apply(templates, template -> model, OutputUpdater.Mode.FORCE)
+                .getFirst();
     }
 
     List<Preview> preview() {

@@ -25,14 +25,14 @@ public final class SimulatedOutputs {
     private SimulatedOutputs() {}
 
     /** Outputs whose memory is in that directory. */
-    public static Outputs of(
+    public static OutputUpdater of(
             Path memory,
             Map<Proxy, OutputCheck> checks,
             Map<Proxy, Reload> reloads,
             Commands commands,
             EventSink events,
             InstantSource clock) {
-        return new Outputs(
+        return new OutputUpdater(
                 RENDERER,
                 new OutputStore(memory, events, clock),
                 checks,

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.Asking;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
-import org.bolabaden.outrider.fleet.traefik.TraefikLists;
+import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
@@ -161,7 +161,7 @@ class BesideRoutersTest {
 
     private static ForeignConfiguration existing(TraefikProcess traefik) throws IOException {
         TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
-        TraefikConfig running = new TraefikLists().read(api, api.overview(), List.of());
+        TraefikConfig running = new TraefikApiListReader().read(api, api.overview(), List.of());
         return ForeignConfiguration.of(
                 new TraefikSnapshot(TraefikConfig.EMPTY, Optional.of(running), api.version()),
                 NodeSettings.Traefik.DEFAULT);

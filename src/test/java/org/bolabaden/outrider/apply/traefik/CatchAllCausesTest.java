@@ -67,7 +67,7 @@ class CatchAllCausesTest {
                         1,
                         PlanInput.judged(registry, PoolRules.DEFAULT, verdicts, Map.of(), Drains.NONE, Instant.EPOCH))
                 .plan();
-        RunningTraefik traefik = RunningTraefik.asked(node);
+        LiveRouterPlanner traefik = LiveRouterPlanner.asked(node);
         Template only = node.templates().getFirst();
         rendered = new Renderer()
                 .render(

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
-import org.bolabaden.outrider.fleet.traefik.TraefikLists;
+import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.WebBackend;
@@ -79,7 +79,7 @@ final class GuardedEdge implements AutoCloseable {
         TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
         TraefikConfig provided = FileAdapter.read("theirs.yaml", usersFile);
         TraefikConfig running =
-                new TraefikLists().read(api, api.overview(), List.of()).withTlsOptionsOf(provided);
+                new TraefikApiListReader().read(api, api.overview(), List.of()).withTlsOptionsOf(provided);
         TraefikSnapshot snapshot = new TraefikSnapshot(
                 provided, Optional.of(running), api.version().filter(any -> knowsRelease));
         Renderings renderings = Renderings.on("node1")

@@ -14,10 +14,10 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,7 +69,7 @@ class NamedHostsTest {
 
     private static Stream<String> named(Renderings renderings) {
         return routers(renderings).values().stream()
-                .flatMap(router -> UnnamedHosts.in(router.ruleText()).stream())
+                .flatMap(router -> HostHidingRuleRewriter.in(router.ruleText()).stream())
                 .distinct();
     }
 
@@ -125,7 +125,7 @@ class NamedHostsTest {
 
         for (String host : List.of(FAR, APP, DIRECT)) {
             assertThat(newer.text()).contains("Host(`" + host + ".`)").doesNotContain("Host(`" + host + "`)");
-            assertThat(UnnamedHosts.hasRuleFor(host, newer.text())).isTrue();
+            assertThat(HostHidingRuleRewriter.hasRuleFor(host, newer.text())).isTrue();
             assertThat(older.text()).doesNotContain(host + ".`");
         }
         Map<String, Router> byName = routers(older);
@@ -156,7 +156,8 @@ class NamedHostsTest {
 
     @Test
     void aHostThatARuleOnlyLeavesOutGetsNoDot() {
-        assertThat(UnnamedHosts.withFinalDots("Host(`a.org`) && !((Host(`A.org`) || Host(`b.org`)) && Path(`/x`))"))
+        assertThat(HostHidingRuleRewriter.withFinalDots(
+                        "Host(`a.org`) && !((Host(`A.org`) || Host(`b.org`)) && Path(`/x`))"))
                 .isEqualTo("Host(`a.org.`) && !((Host(`a.org.`) || HostRegexp(`^b[.]org[.]?$`)) && Path(`/x`))");
     }
 
@@ -168,6 +169,6 @@ class NamedHostsTest {
         return tls.at("domains").exists()
                 ? tls.at("domains").items().stream()
                         .map(domain -> domain.at("main").text())
-                : UnnamedHosts.in(router.ruleText()).stream();
+                : HostHidingRuleRewriter.in(router.ruleText()).stream();
     }
 }

@@ -113,12 +113,12 @@ final class DescribedTraefik {
 
     /** On the node 10.8.0.1. */
     TraefikRequirements needs() throws IOException {
-        TraefikContainer traefik = TraefikChoice.among(List.of(inspected), Optional.empty());
+        TraefikContainer traefik = TraefikContainerFinder.among(List.of(inspected), Optional.empty());
         return new TraefikRequirements(
                 traefik,
                 StaticConfiguration.of(traefik, path -> Optional.ofNullable(files.get(path))),
                 Optional.empty(),
-                new FleetAddresses(NODES.getFirst(), NODES, subnet),
+                new TrustedProxyAddresses(NODES.getFirst(), NODES, subnet),
                 spare);
     }
 

@@ -260,10 +260,11 @@ class TraefikRequirementsTest {
                 new DescribedTraefik("").named("inner").inspected(),
                 complete("").inspected());
 
-        assertThat(TraefikChoice.among(two, Optional.empty()).name()).isEqualTo("proxy");
-        assertThat(TraefikChoice.among(two, Optional.of("inner")).name()).isEqualTo("inner");
+        assertThat(TraefikContainerFinder.among(two, Optional.empty()).name()).isEqualTo("proxy");
+        assertThat(TraefikContainerFinder.among(two, Optional.of("inner")).name())
+                .isEqualTo("inner");
         assertThatIOException()
-                .isThrownBy(() -> TraefikChoice.among(
+                .isThrownBy(() -> TraefikContainerFinder.among(
                         List.of(two.getFirst(), new DescribedTraefik("").inspected()), Optional.empty()))
                 .withMessageContaining("several containers of Traefik run (inner, proxy)");
     }

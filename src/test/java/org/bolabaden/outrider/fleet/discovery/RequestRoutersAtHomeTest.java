@@ -37,7 +37,7 @@ class RequestRoutersAtHomeTest {
     private List<LocalOnlyRouter> home = List.of();
 
     private String explain(String request, Report... reports) throws ConfigurationException {
-        return new RequestRouters(
+        return new RequestRouterMatcher(
                         SharedServicesFixture.state(directory, "", reports), home, ExplainedRequest.of(request))
                 .taker()
                 .map(taker -> switch (taker) {

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +44,7 @@ class UnknownOfferTest {
                 Map.of(),
                 KnownHops.NOTHING,
                 "",
-                NodeStates.ALL_ALIVE);
+                DeadAndRenamedNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(settings, files.registry(settings), known, Offers.NOW);
     }
 

@@ -91,7 +91,7 @@ class PodmanTest {
                  {"Names": ["/b"], "NetworkSettings": {"Networks": {"podman": {}}}}]
                 """;
 
-        assertThat(RunningContainers.read(PodmanList.completed(new ObjectMapper().readTree(list), () -> {
+        assertThat(ContainerListParser.read(PodmanListAdapter.completed(new ObjectMapper().readTree(list), () -> {
                     throw new AssertionError("asked for namespaces");
                 })))
                 .extracting(Container::onHost)

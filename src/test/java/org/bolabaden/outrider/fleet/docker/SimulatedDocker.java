@@ -17,6 +17,6 @@ public final class SimulatedDocker {
 
     /** Returns what {@link DockerStage} makes of Docker's list of all containers, if it can inspect none. */
     public static NodeContainers listed(JsonNode all) throws IOException {
-        return seen(RunningContainers.read(all)).with(ContainerStates.read(all, _ -> MissingNode.getInstance()));
+        return seen(ContainerListParser.read(all)).with(ContainerStates.read(all, _ -> MissingNode.getInstance()));
     }
 }

@@ -28,7 +28,7 @@ class VanishedContainersTest {
         Instant now = Instant.EPOCH;
         for (String names : ("web db;" + lists).split(";")) {
             now = now.plusSeconds(10);
-            vanished = containers.listed(list(names), RunningContainers.read(list(names)), now);
+            vanished = containers.listed(list(names), ContainerListParser.read(list(names)), now);
         }
 
         assertThat(vanished.containsValue("web")).as(story).isEqualTo(expected);

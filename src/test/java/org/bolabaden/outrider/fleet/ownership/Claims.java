@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.ServedHost;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
@@ -59,7 +59,8 @@ public final class Claims {
     public static Registry registry(NodeName... listed) {
         Map<NodeName, Node> nodes = new LinkedHashMap<>();
         Stream.of(ALDER, BIRCH, CEDAR).forEach(node -> nodes.put(node, new Node(node, Optional.empty(), List.of())));
-        ServedHost shop = new ServedHost(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
+        DiscoveredHostSettings shop =
+                new DiscoveredHostSettings(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
         DiscoveryRules rules =
                 new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
         return new Registry("1", nodes, Map.of(), false, rules, Forwarding.NONE);

@@ -29,7 +29,7 @@ class NameOwnersFilesTest {
                         "nodes: {alder: {address: 10.8.0.1}, birch: {address: 10.8.0.2}, cedar: {address: 10.8.0.3}}",
                         services)
                 .read();
-        return new NameOwners(files.registry(files.settings()), NodeStates.ALL_ALIVE);
+        return new NameOwners(files.registry(files.settings()), DeadAndRenamedNodes.ALL_ALIVE);
     }
 
     @Test
@@ -54,7 +54,7 @@ class NameOwnersFilesTest {
 
     @Test
     void aNodeThatIsNotListedIsToldWhichNodesAre() {
-        NameOwners owners = new NameOwners(Claims.registry(ALDER, CEDAR), NodeStates.ALL_ALIVE);
+        NameOwners owners = new NameOwners(Claims.registry(ALDER, CEDAR), DeadAndRenamedNodes.ALL_ALIVE);
 
         assertThat(owners.whyNot(SHOP, BIRCH).orElseThrow())
                 .startsWith("services.yaml gives shop.example.org to alder, cedar; stop the container on birch");

@@ -55,8 +55,9 @@ class NameOwnersPropertiesTest {
 
     private static NameOwners owners(Random random) {
         Registry files = random.nextInt(4) == 0 ? Claims.registry(BIRCH, ALDER) : Claims.registry();
-        NodeStates alderIsDead = new NodeStates(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
-        return new NameOwners(files, random.nextBoolean() ? alderIsDead : NodeStates.ALL_ALIVE);
+        DeadAndRenamedNodes alderIsDead =
+                new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(random.nextInt(LAST_MINUTE))), Map.of());
+        return new NameOwners(files, random.nextBoolean() ? alderIsDead : DeadAndRenamedNodes.ALL_ALIVE);
     }
 
     private static List<Claim> serving(Ownership ownership) {
@@ -92,7 +93,7 @@ class NameOwnersPropertiesTest {
     @Property(tries = 3000, seed = "3")
     void aNewContainerOfAnotherKindOrUnderTheSameRuleTakesNothingFromALivingOwner(@ForAll Random random) {
         List<Claim> claims = claims(random).stream().filter(Claim::runs).toList();
-        NameOwners owners = new NameOwners(Claims.registry(), NodeStates.ALL_ALIVE);
+        NameOwners owners = new NameOwners(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE);
         NodeName elm = new NodeName("elm");
         Claim newest = random.nextBoolean()
                 ? Claims.published(elm, LAST_MINUTE)
@@ -106,10 +107,11 @@ class NameOwnersPropertiesTest {
     @Property(tries = 10_000, seed = "4")
     void aDeathAloneGivesNoGuardedRequestsToAnotherApplication(@ForAll Random random) {
         List<Claim> claims = claims(random);
-        NodeStates death = new NodeStates(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
-        List<Claim> guarded = serving(new NameOwners(Claims.registry(), NodeStates.ALL_ALIVE).of(claims)).stream()
-                .filter(claim -> claim.isGuarded() && claim.runs())
-                .toList();
+        DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
+        List<Claim> guarded =
+                serving(new NameOwners(Claims.registry(), DeadAndRenamedNodes.ALL_ALIVE).of(claims)).stream()
+                        .filter(claim -> claim.isGuarded() && claim.runs())
+                        .toList();
 
         assertThat(serving(new NameOwners(Claims.registry(), death).of(claims))).containsAll(guarded);
     }
@@ -122,7 +124,7 @@ class NameOwnersPropertiesTest {
                 .priority(20 + random.nextInt(20))
                 .build();
         claims.add(rescue);
-        NodeStates death = new NodeStates(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
+        DeadAndRenamedNodes death = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(LAST_MINUTE)), Map.of());
 
         assertThat(serving(new NameOwners(Claims.registry(), death).of(claims)))
                 .filteredOn(claim -> claim.requests().all())

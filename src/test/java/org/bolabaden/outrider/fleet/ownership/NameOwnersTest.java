@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Who owns a name. */
 class NameOwnersTest {
     private Registry files = Claims.registry();
-    private NodeStates nodes = NodeStates.ALL_ALIVE;
+    private DeadAndRenamedNodes nodes = DeadAndRenamedNodes.ALL_ALIVE;
 
     private void alderDiesAt(int minute) {
-        nodes = new NodeStates(Map.of(ALDER, Claims.at(minute)), Map.of());
+        nodes = new DeadAndRenamedNodes(Map.of(ALDER, Claims.at(minute)), Map.of());
     }
 
     private Ownership decide(Claim... claims) {
@@ -155,7 +155,7 @@ class NameOwnersTest {
     void aListedNodeKeepsItsNameWhileItIsStillHeardUnderItsFormerOne() {
         files = Claims.registry(CEDAR);
         NodeName former = new NodeName("node3");
-        nodes = new NodeStates(Map.of(), Map.of(former, CEDAR));
+        nodes = new DeadAndRenamedNodes(Map.of(), Map.of(former, CEDAR));
 
         assertThat(serving(of(former, "shop", 1).build())).hasSize(1);
     }

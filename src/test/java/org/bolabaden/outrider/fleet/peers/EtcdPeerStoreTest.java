@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -217,7 +217,10 @@ class EtcdPeerStoreTest {
         Ears shown = new Ears();
         Ears bare = new Ears();
 
-        carrier(settings(authority, Optional.of(new CheckTls.Credentials(certificate, key))), "node1", shown)
+        carrier(
+                        settings(authority, Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key))),
+                        "node1",
+                        shown)
                 .publish(Ears.view("node1", "a"));
         await().atMost(SOON)
                 .untilAsserted(() ->
@@ -250,7 +253,7 @@ class EtcdPeerStoreTest {
                         Optional.of(new Login(
                                 Optional.of("root"), Files.writeString(directory.resolve("right"), "s3cret"))),
                         Optional.of(pki.authority()),
-                        Optional.of(new CheckTls.Credentials(certificate, key)),
+                        Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)),
                         "/outrider/"),
                 "node1",
                 ears);
@@ -264,7 +267,7 @@ class EtcdPeerStoreTest {
         await().atMost(SOON).until(ears::reaches);
     }
 
-    private PeerStore.Etcd settings(Path authority, Optional<CheckTls.Credentials> credentials) {
+    private PeerStore.Etcd settings(Path authority, Optional<HealthCheckTlsSettings.Credentials> credentials) {
         return new PeerStore.Etcd(List.of(url), Optional.empty(), Optional.of(authority), credentials, "/outrider/");
     }
 }

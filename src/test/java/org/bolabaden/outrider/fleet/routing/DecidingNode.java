@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
@@ -29,10 +29,10 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -49,7 +49,7 @@ final class DecidingNode {
     private Map<NodeName, Instant> dead = Map.of();
     private Optional<NodeContainers> docker = Optional.empty();
     private Optional<TraefikPollResult> traefik = Optional.empty();
-    private RoutingMemory memory;
+    private RoutingCarryOver memory;
     private long readings;
     private boolean besideEarlierRelease;
 
@@ -79,7 +79,7 @@ final class DecidingNode {
         this.name = name;
         this.directory = directory;
         this.files = new Configuration(read.settings(), read.registry(read.settings()), now);
-        this.memory = RoutingMemory.of(SavedRouting.NONE, files, HopSecret.random(), now);
+        this.memory = RoutingCarryOver.of(SavedRouting.NONE, files, HopSecret.random(), now);
     }
 
     DecidingNode restarted(Routing last, Instant now) {
@@ -87,7 +87,7 @@ final class DecidingNode {
     }
 
     DecidingNode restarted(SavedRouting saved, Instant now) {
-        memory = RoutingMemory.of(saved, files, HopSecret.random(), now);
+        memory = RoutingCarryOver.of(saved, files, HopSecret.random(), now);
         heard.clear();
         return this;
     }
@@ -129,13 +129,13 @@ final class DecidingNode {
     /** Takes the other node's report, whose ages have gone through their JSON. */
     DecidingNode hears(OwnReport report) {
         ObjectNode ages = JsonNodeFactory.instance.objectNode();
-        AgeReportJson.write(report.ages(), ages);
+        ClaimAgeReportJson.write(report.ages(), ages);
         heard.put(
                 name.equals(Offers.HERE) ? Offers.OTHER : Offers.HERE,
                 new OwnReport(
                         report.offers(),
                         report.containers(),
-                        AgeReportJson.read(ages),
+                        ClaimAgeReportJson.read(ages),
                         GoneReportJson.of(report.gone()).toReport(),
                         HolderReportJson.of(report.holders()).toReport()));
         return this;
@@ -156,7 +156,7 @@ final class DecidingNode {
         FleetFacts facts = new FleetFacts(
                 files,
                 new FleetFacts.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
-                new PeerFacts(
+                new LatestPeerReports(
                                 part(OwnReport::offers),
                                 part(OwnReport::containers),
                                 part(OwnReport::ages),
@@ -166,7 +166,7 @@ final class DecidingNode {
                                 part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),
-                new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, dead),
+                new FleetFacts.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, dead),
                 PassthroughFacts.NONE,
                 Drains.NONE,
                 now);

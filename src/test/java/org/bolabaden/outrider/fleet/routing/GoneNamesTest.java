@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.names.WantedName;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.routing.saved.RestoredNames;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
@@ -395,7 +395,7 @@ class GoneNamesTest {
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
         OfferedRoute stopped = Offers.route("shop.example.org").gone(now);
-        other.node.hears(new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), AgeReport.NONE));
+        other.node.hears(new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class LostStateTest {
 
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
     private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
-    private static final AgeReport JUST_BEGUN = new AgeReport(Optional.of(NOW), List.of());
+    private static final ClaimAgeReport JUST_BEGUN = new ClaimAgeReport(Optional.of(NOW), List.of());
     private static final OwnReport NOTHING_YET = new OwnReport(Optional.empty(), List.of(), JUST_BEGUN);
 
     private static final PublishedService SITE =
@@ -46,7 +46,7 @@ class LostStateTest {
                 .runs(SITE);
     }
 
-    private static OwnReport ledger(Instant since, AgeReport ages) {
+    private static OwnReport ledger(Instant since, ClaimAgeReport ages) {
         return new OwnReport(
                 Optional.of(Offers.at("10.8.0.1", Offers.inTurn(Offers.route("ledger.example.org"), since))),
                 List.of(),
@@ -66,7 +66,7 @@ class LostStateTest {
     @ParameterizedTest
     @CsvSource({"9, true", "11, false"})
     void aNodeKeepsItsAgeUnlessItWasDeadForLongAlsoIfItsFirstAnswerHasNoOffers(int minutesDead, boolean keepsItsAge) {
-        node2.hears(ledger(YESTERDAY, AgeReport.NONE))
+        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE))
                 .knowsDead(Map.of(HERE, NOW.minusSeconds(60L * minutesDead)))
                 .decides(NOW);
         node2.hears(NOTHING_YET).knowsDead(Map.of()).decides(NOW);
@@ -77,25 +77,25 @@ class LostStateTest {
 
     @Test
     void aNodeThatHasKeptItsStateIsBelieved() {
-        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(NOW, AgeReport.NONE)).decides(NOW)))
+        assertThat(ledgerSince(node2.hears(ledger(NOW, ClaimAgeReport.NONE)).decides(NOW)))
                 .contains(NOW);
     }
 
     @Test
     void aContainerThatComesMuchLaterIsNew() {
         Instant later = NOW.plusSeconds(3_600);
-        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
-        assertThat(ledgerSince(node2.hears(ledger(later, AgeReport.NONE)).decides(later)))
+        assertThat(ledgerSince(node2.hears(ledger(later, ClaimAgeReport.NONE)).decides(later)))
                 .contains(later);
     }
 
     @Test
     void theOffersOfANodeThatAnswersWithoutAnyHoldForTenMinutes() {
-        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
 
         assertThat(ledgerSince(node2.decides(NOW.plusSeconds(599)))).isPresent();
@@ -104,7 +104,7 @@ class LostStateTest {
 
     @Test
     void theseTenMinutesBeginAnewWhenItHasToldOffers() {
-        node2.hears(ledger(YESTERDAY, AgeReport.NONE)).decides(NOW);
+        node2.hears(ledger(YESTERDAY, ClaimAgeReport.NONE)).decides(NOW);
         node2.hears(NOTHING_YET).decides(NOW);
         node2.hears(ledger(YESTERDAY, JUST_BEGUN)).decides(NOW.plusSeconds(300));
 
@@ -116,7 +116,7 @@ class LostStateTest {
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
         OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
-        OwnReport node1 = new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), AgeReport.NONE);
+        OwnReport node1 = new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
                 .extracting(ClaimAge::since)
@@ -126,7 +126,7 @@ class LostStateTest {
     @Test
     void aNodeWithStateIgnoresWhatPeersRemember() throws Exception {
         DecidingNode node1 = new DecidingNode(HERE, directory, AN_HOUR_AGO).runs(db("shop", NOW));
-        AgeReport told = new AgeReport(
+        ClaimAgeReport told = new ClaimAgeReport(
                 Optional.empty(), List.of(new ClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
 
         Routing decided = node1.restarted(node1.decides(NOW), NOW)
@@ -139,7 +139,7 @@ class LostStateTest {
 
     @Test
     void aNodeWithoutStateTakesWhatAnEarlierReleaseRemembers() throws Exception {
-        AgeReport told = new AgeReport(Optional.empty(), List.of(new ClaimAge(HERE, SITE.key(), YESTERDAY)));
+        ClaimAgeReport told = new ClaimAgeReport(Optional.empty(), List.of(new ClaimAge(HERE, SITE.key(), YESTERDAY)));
         DecidingNode node1 =
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 
@@ -153,7 +153,7 @@ class LostStateTest {
 
     @Test
     void noAgeIsToldForAPort() {
-        OwnReport node1 = new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), AgeReport.NONE);
+        OwnReport node1 = new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), ClaimAgeReport.NONE);
 
         assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)

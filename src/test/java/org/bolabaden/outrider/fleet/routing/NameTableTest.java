@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.routing.reports.AgeReport;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -79,7 +79,9 @@ class NameTableTest {
         PublishedService older = new PublishedService(
                 Section.TCP, "db", 5432, 15432, Optional.empty(), Optional.of("shop"), Instant.EPOCH);
         OwnReport node1 = new OwnReport(
-                Optional.of(Offers.at("10.8.0.1", Offers.route("shop.example.org"))), List.of(older), AgeReport.NONE);
+                Optional.of(Offers.at("10.8.0.1", Offers.route("shop.example.org"))),
+                List.of(older),
+                ClaimAgeReport.NONE);
 
         List<String> rows = rows(new DecidingNode(OTHER, directory, NOW)
                 .runs(site, db)

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -34,7 +34,7 @@ public final class SimulatedDecisions {
 
     /** Returns the containers that a node offers after one more list of Docker's. */
     public static List<PublishedService> offered(List<PublishedService> last, NodeContainers listed, Instant now) {
-        return OwnClaims.containersAfter(last, listed.offers(), new StoppedClaims(Set.of(), now));
+        return OwnClaims.containersAfter(last, listed.offers(), new StoppedClaimRetention(Set.of(), now));
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */
@@ -53,7 +53,7 @@ public final class SimulatedDecisions {
     }
 
     /** Returns what a node has before its first decision. */
-    public static Routing undecided(Configuration files, RoutingMemory memory) {
+    public static Routing undecided(Configuration files, RoutingCarryOver memory) {
         return new Routing(files, PlannedRouting.NONE, OwnReport.NONE, Optional.empty(), memory);
     }
 

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.traefik.ApiConnection.Address;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.bolabaden.outrider.support.tls.AnyCertificate;
+import org.bolabaden.outrider.support.tls.TrustAllManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,7 +104,7 @@ class ApiRouterTest {
                 traefik().options("websecure", defaults).file("own.yaml", LOGIN).start()) {
             TraefikApi api = awaitApi(traefik, "websecure");
 
-            TraefikConfig read = new TraefikLists().read(api, api.overview(), List.of());
+            TraefikConfig read = new TraefikApiListReader().read(api, api.overview(), List.of());
 
             assertThat(read.http().routers().values())
                     .filteredOn(router -> router.provider().equals("file"))
@@ -137,7 +137,7 @@ class ApiRouterTest {
     }
 
     private static int status(Address address, ApiKey key) throws IOException {
-        try (ApiConnection connection = new ApiConnection(address, key, AnyCertificate.sockets())) {
+        try (ApiConnection connection = new ApiConnection(address, key, TrustAllManager.sockets())) {
             connection.fetch("/api/version");
             return 200;
         } catch (TraefikHttp.StatusException refused) {
@@ -166,7 +166,7 @@ class ApiRouterTest {
     }
 
     private static String statusLine(int port, String serverName, String host) throws IOException {
-        try (var socket = AnyCertificate.sockets().createSocket(new Socket(LOOPBACK, port), serverName, port, true)) {
+        try (var socket = TrustAllManager.sockets().createSocket(new Socket(LOOPBACK, port), serverName, port, true)) {
             socket.setSoTimeout(20_000);
             socket.getOutputStream()
                     .write(("GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n")
@@ -243,7 +243,9 @@ class ApiRouterTest {
                 traefik().settings("core: {defaultRuleSyntax: v2}\n").start()) {
             TraefikApi api = awaitApi(traefik, "websecure");
 
-            assertThat(new TraefikLists().read(api, api.overview(), List.of()).oldRules())
+            assertThat(new TraefikApiListReader()
+                            .read(api, api.overview(), List.of())
+                            .oldRules())
                     .contains(true);
             assertThat(traefik.logged("error")).isEmpty();
         }

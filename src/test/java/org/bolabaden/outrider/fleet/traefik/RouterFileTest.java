@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
-import org.bolabaden.outrider.apply.traefik.check.ProvidedFile;
+import org.bolabaden.outrider.apply.traefik.check.DynamicConfigFile;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +55,7 @@ class RouterFileTest {
 
         String text = file("noop@internal", odd);
 
-        assertThat(ProvidedFile.isTemplated(text)).isFalse();
+        assertThat(DynamicConfigFile.isTemplated(text)).isFalse();
         assertThat(ApiRouterFile.entryPointsIn(text)).containsExactly(odd);
     }
 

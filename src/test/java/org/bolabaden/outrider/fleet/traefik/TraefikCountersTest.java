@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.traefik.PrometheusText.Sample;
+import org.bolabaden.outrider.fleet.traefik.PrometheusTextParser.Sample;
 import org.bolabaden.outrider.fleet.traefik.TraefikCounters.OfService;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class TraefikCountersTest {
 
     private static List<Sample> samples(String text) {
         List<Sample> samples = new ArrayList<>();
-        PrometheusText.read(text, Set.of("m"), samples::add);
+        PrometheusTextParser.read(text, Set.of("m"), samples::add);
         return samples;
     }
 
@@ -96,15 +96,15 @@ class TraefikCountersTest {
                 traefik_router_request_duration_seconds_count{code="0",protocol="websocket",router="r@file",service="a@file"} 2
                 """;
 
-        assertThat(TraefikRequests.read(relevant(services)))
-                .isEqualTo(new TraefikRequests(
+        assertThat(TraefikRequestCounts.read(relevant(services)))
+                .isEqualTo(new TraefikRequestCounts(
                         1_798_561_012_370L,
-                        Map.of(new TraefikSeries("", "a@file", true), RequestCounts.timed(8, 0.5, true))));
-        assertThat(TraefikRequests.read(relevant(services + routers)).counters())
+                        Map.of(new TraefikMetricKey("", "a@file", true), RequestCounts.timed(8, 0.5, true))));
+        assertThat(TraefikRequestCounts.read(relevant(services + routers)).counters())
                 .isEqualTo(Map.of(
-                        new TraefikSeries("r@file", "a@file", true),
+                        new TraefikMetricKey("r@file", "a@file", true),
                         RequestCounts.timed(1, 0.75, true),
-                        new TraefikSeries("r@file", "a@file", false),
+                        new TraefikMetricKey("r@file", "a@file", false),
                         new RequestCounts(2, 0, 0, 0, RequestCounts.Faults.NONE)));
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
@@ -30,8 +30,8 @@ class BackendsByEdgeTest {
         return times == 0 ? PASSED : failed(kind, times - 1).after(result(Optional.of(new FailureReason(kind))));
     }
 
-    private ProbeAdvice advice(CheckStreak greetings, boolean promptTwin) {
-        return BackendsByEdge.advice(greetings, ProbeAdvice.WELL, budget, () -> promptTwin);
+    private ProbeNeed advice(CheckStreak greetings, boolean promptTwin) {
+        return BackendsByEdge.advice(greetings, ProbeNeed.WELL, budget, () -> promptTwin);
     }
 
     @Test
@@ -41,28 +41,28 @@ class BackendsByEdgeTest {
                 .build()
                 .backends()
                 .getFirst();
-        WatchedBackend twin = new WatchedBackend(backend, "shop", true, false, Optional.empty());
+        DiscoveredBackend twin = new DiscoveredBackend(backend, "shop", true, false, Optional.empty());
         BackendsByEdge byEdge = new BackendsByEdge();
         byEdge.follow(List.of(twin));
 
         assertThat(byEdge.seen(backend.address(), failed(Kind.CONNECT_TIMEOUT, 1)))
                 .containsExactly(twin);
-        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ProbeAdvice.ASK);
+        assertThat(advice(failed(Kind.CONNECT_TIMEOUT, 1), true)).isEqualTo(ProbeNeed.ASK);
         assertThat(byEdge.seen(backend.address(), failed(Kind.RESPONSE_TIMEOUT, 1)))
                 .isEmpty();
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 1), true)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
     void anEdgeThatHangsTakesItsContainersOutWithoutARequest() {
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ProbeAdvice.Dead.class);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), false)).isInstanceOf(ProbeNeed.Dead.class);
     }
 
     @Test
     void anEdgeThatAnswersLateLosesOnlyTheContainersThatATwinServesSooner() {
         budget.answered(Duration.ofSeconds(1).toNanos());
 
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ProbeAdvice.WELL);
-        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ProbeAdvice.Dead.class);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 5), false)).isEqualTo(ProbeNeed.WELL);
+        assertThat(advice(failed(Kind.RESPONSE_TIMEOUT, 2), true)).isInstanceOf(ProbeNeed.Dead.class);
     }
 }

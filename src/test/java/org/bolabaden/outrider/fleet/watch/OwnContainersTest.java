@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
@@ -23,13 +23,13 @@ class OwnContainersTest {
     private static final Endpoint REPLICA = new Endpoint("172.18.0.6", 80);
 
     private final OwnContainers own = new OwnContainers();
-    private WatchedBackend name;
+    private DiscoveredBackend name;
     private Section checked = Section.HTTP;
     private Instant now = Instant.EPOCH;
 
     private void given(boolean login, boolean mayWake, Endpoint... ports) {
         OwnContainer container = new OwnContainer(OwnContainer.Kind.SERVERS, List.of(ports), login, mayWake);
-        name = new WatchedBackend(
+        name = new DiscoveredBackend(
                 TestBackends.local("shop", "node1", 443)
                         .with(ContainerServices.check(checked, NodeSettings.HealthChecks.DEFAULT.schedule())),
                 "shop",
@@ -45,17 +45,17 @@ class OwnContainersTest {
                 now, new ProbeResult.Timings(0, 1, 0, 0, 1), failure.map(FailureReason::new), Optional.empty(), status);
     }
 
-    private ProbeAdvice opens(Endpoint port) {
+    private ProbeNeed opens(Endpoint port) {
         own.seen(port, result(Optional.empty(), 0));
         return own.advice(name);
     }
 
-    private ProbeAdvice fails(Kind kind) {
+    private ProbeNeed fails(Kind kind) {
         own.seen(PORT, result(Optional.of(kind), 0));
         return own.advice(name);
     }
 
-    private ProbeAdvice answers(int status) {
+    private ProbeNeed answers(int status) {
         own.asking(name);
         own.answered(name, result(Optional.of(Kind.STATUS).filter(any -> status == 502), status));
         return own.advice(name);
@@ -66,14 +66,14 @@ class OwnContainersTest {
         given(false, false, PORT);
         fails(Kind.CONNECT_TIMEOUT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeAdvice.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeNeed.ASK);
     }
 
     @Test
     void aPortThatWasNeverReachedTakesNoContainerBehindALoginOut() {
         given(true, false, PORT);
 
-        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.UNREACHABLE)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
@@ -83,7 +83,7 @@ class OwnContainersTest {
 
         own.seen(named, result(Optional.of(Kind.REFUSED), 0));
 
-        assertThat(own.advice(name)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(own.advice(name)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
@@ -91,8 +91,8 @@ class OwnContainersTest {
         given(false, false, PORT);
         opens(PORT);
 
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeAdvice.ASK);
-        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ProbeAdvice.Dead.class);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isEqualTo(ProbeNeed.ASK);
+        assertThat(fails(Kind.CONNECT_TIMEOUT)).isInstanceOf(ProbeNeed.Dead.class);
     }
 
     @Test
@@ -100,36 +100,36 @@ class OwnContainersTest {
         given(true, false, PORT, REPLICA);
         opens(REPLICA);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
     void aServiceWithoutAHealthyServerIsDeadWhateverItsLoginAnswers() {
         given(true, true);
 
-        assertThat(answers(401)).isEqualTo(new ProbeAdvice.Dead(new FailureReason(Kind.STATUS, "503")));
+        assertThat(answers(401)).isEqualTo(new ProbeNeed.Dead(new FailureReason(Kind.STATUS, "503")));
     }
 
     @Test
     void aWaitingPageShowsThatAContainerSleeps() {
         given(true, true, PORT);
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.ASK);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.ASK);
 
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
     void aContainerThatRedirectsSleepsOnceTwoRequestsHaveStartedIt() {
         given(true, true, PORT);
         for (int waking = 0; waking < 2; waking++) {
-            assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.ASK);
+            assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.ASK);
             answers(302);
             opens(PORT);
         }
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
@@ -138,8 +138,8 @@ class OwnContainersTest {
         fails(Kind.REFUSED);
         answers(302);
 
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeAdvice.Dead.class);
-        assertThat(opens(PORT)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);
     }
 
     @Test
@@ -148,10 +148,10 @@ class OwnContainersTest {
         fails(Kind.REFUSED);
         answers(200);
 
-        assertThat(answers(502)).isEqualTo(ProbeAdvice.ASK);
+        assertThat(answers(502)).isEqualTo(ProbeNeed.ASK);
         answers(502);
 
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeAdvice.Dead.class);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
     }
 
     @Test
@@ -159,8 +159,8 @@ class OwnContainersTest {
         checked = Section.TCP;
         given(false, false, PORT);
 
-        assertThat(opens(PORT)).isEqualTo(ProbeAdvice.WELL);
-        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeAdvice.Dead.class);
+        assertThat(opens(PORT)).isEqualTo(ProbeNeed.WELL);
+        assertThat(fails(Kind.REFUSED)).isInstanceOf(ProbeNeed.Dead.class);
     }
 
     @Test
@@ -169,6 +169,6 @@ class OwnContainersTest {
         opens(PORT);
         answers(200);
 
-        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeAdvice.WELL);
+        assertThat(fails(Kind.REFUSED)).isEqualTo(ProbeNeed.WELL);
     }
 }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.ContainerChange;
 import org.bolabaden.outrider.fleet.docker.ContainerChange.Kind;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -51,8 +51,8 @@ class UnreadyCopyFilterTest {
                 OwnContainer.Kind.SERVERS, List.copyOf(ports.keySet()), false, false, "shop@docker", false, false);
         gate.follow(
                 List.of(
-                        new WatchedBackend(HERE, ROUTE, true, false, Optional.of(own)),
-                        new WatchedBackend(THERE, ROUTE, true, false, Optional.empty())),
+                        new DiscoveredBackend(HERE, ROUTE, true, false, Optional.of(own)),
+                        new DiscoveredBackend(THERE, ROUTE, true, false, Optional.empty())),
                 inTurns,
                 changes,
                 now);
@@ -142,7 +142,7 @@ class UnreadyCopyFilterTest {
         up.remove(THERE.id());
 
         assertThat(gate.judged(THERE.id(), answer(502), now))
-                .extracting(WatchedBackend::backend)
+                .extracting(DiscoveredBackend::backend)
                 .containsExactly(HERE);
         assertThat(gate.closed(HERE.id())).isEmpty();
     }

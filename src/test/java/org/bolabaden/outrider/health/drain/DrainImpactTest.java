@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Test;
 
 class DrainImpactTest {
@@ -52,7 +52,7 @@ class DrainImpactTest {
                 plain.port(),
                 plain.balance(),
                 plain.cache(),
-                Optional.of(new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF)),
+                Optional.of(new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
                 plain.dependsOn(),
                 plain.maintenance(),
                 plain.backends(),

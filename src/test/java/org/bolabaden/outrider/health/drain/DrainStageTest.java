@@ -58,7 +58,7 @@ class DrainStageTest {
     @ValueSource(ints = {40, -40})
     void aDrainLastsAsLongAsAskedThoughTheClockIsSetMeanwhile(int minutes) throws Exception {
         DrainStage stage = new DrainStage(
-                state, HERE, () -> Peers.NONE, events::add, () -> now, new ClockSteps(() -> now, () -> 0));
+                state, HERE, () -> Peers.NONE, events::add, () -> now, new ClockJumpTracker(() -> now, () -> 0));
         stage.add(NODE1, HALF_AN_HOUR, bothUp());
 
         now = now.plus(Duration.ofMinutes(minutes));

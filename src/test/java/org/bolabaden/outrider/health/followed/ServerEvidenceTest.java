@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.Optional;
-import org.bolabaden.outrider.health.followed.ProxyReport.Answer;
-import org.bolabaden.outrider.health.followed.ProxyReport.State;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport.Answer;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport.State;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.junit.jupiter.api.Test;
@@ -15,13 +15,13 @@ class ServerEvidenceTest {
             Instant.EPOCH, new ProbeResult.Timings(0, 0, 0, 0, 0), Optional.empty(), Optional.empty(), 0);
     private static final ProbeResult REFUSED = PASSED.failing(new FailureReason(FailureReason.Kind.REFUSED));
     private static final ProbeResult WRONG = PASSED.failing(new FailureReason(FailureReason.Kind.STATUS, "404"));
-    private static final ProxyReport WELL = report(State.UP, Answer.PASSED);
-    private static final ProxyReport DEAD = report(State.DOWN, Answer.NO_CONNECTION);
+    private static final HaproxyServerReport WELL = report(State.UP, Answer.PASSED);
+    private static final HaproxyServerReport DEAD = report(State.DOWN, Answer.NO_CONNECTION);
 
     private final ServerEvidence evidence = new ServerEvidence();
 
-    private static ProxyReport report(State state, Answer answer) {
-        return new ProxyReport(state, answer, ProxyReport.Question.HEALTH, "");
+    private static HaproxyServerReport report(State state, Answer answer) {
+        return new HaproxyServerReport(state, answer, HaproxyServerReport.Question.HEALTH, "");
     }
 
     @Test

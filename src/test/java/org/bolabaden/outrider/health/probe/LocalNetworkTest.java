@@ -28,14 +28,14 @@ class LocalNetworkTest {
                 "wg0\t0000000A\t0100000A\t0003\t0\t0\t0\t000000FF\t0\t0\t0",
                 "tun0\t00000000\t00000000\t0001\t0\t0\t50\t00000000\t0\t0\t0");
 
-        assertThat(DefaultRoutes.ofIpv4(table, true)).containsExactly(address("192.168.1.1"));
+        assertThat(DefaultGatewayReader.ofIpv4(table, true)).containsExactly(address("192.168.1.1"));
     }
 
     @Test
     void onABigEndianMachineTheKernelWritesAddressesAsWeDo() {
         Stream<String> table = Stream.of("eth0\t00000000\tC0A80101\t0003\t0\t0\t100\t00000000\t0\t0\t0");
 
-        assertThat(DefaultRoutes.ofIpv4(table, false)).containsExactly(address("192.168.1.1"));
+        assertThat(DefaultGatewayReader.ofIpv4(table, false)).containsExactly(address("192.168.1.1"));
     }
 
     @Test
@@ -48,13 +48,13 @@ class LocalNetworkTest {
                         + " 00 fd000000000000000000000000000001 00000400 00000001 00000000 00000003     eth0",
                 zero + " 00 " + zero + " 00 " + zero + " ffffffff 00000001 00000000 00200200       lo");
 
-        assertThat(DefaultRoutes.ofIpv6(table)).containsExactly(address("fd00::1"));
+        assertThat(DefaultGatewayReader.ofIpv6(table)).containsExactly(address("fd00::1"));
     }
 
     @Property
     void aTableThatWeDoNotUnderstandHasNoGateways(@ForAll List<String> lines) {
-        assertThat(DefaultRoutes.ofIpv4(lines.stream(), true)).isEmpty();
-        assertThat(DefaultRoutes.ofIpv6(lines.stream())).isEmpty();
+        assertThat(DefaultGatewayReader.ofIpv4(lines.stream(), true)).isEmpty();
+        assertThat(DefaultGatewayReader.ofIpv6(lines.stream())).isEmpty();
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnector;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -95,13 +95,13 @@ class DialerTlsTest {
     }
 
     private void dial(String host, int port, Optional<String> name, boolean withOwn) throws Exception {
-        CheckTls tls = new CheckTls(
+        HealthCheckTlsSettings tls = new HealthCheckTlsSettings(
                 true,
                 Optional.of(directory.resolve("ca.pem")),
                 name,
                 withOwn
-                        ? Optional.of(
-                                new CheckTls.Credentials(directory.resolve("own.pem"), directory.resolve("own.key")))
+                        ? Optional.of(new HealthCheckTlsSettings.Credentials(
+                                directory.resolve("own.pem"), directory.resolve("own.key")))
                         : Optional.empty());
         CompletableFuture<String> done = new CompletableFuture<>();
         loop.runOnContext(ignored -> dialer.dial(

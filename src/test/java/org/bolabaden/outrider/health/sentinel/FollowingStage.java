@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /** The sentinel stage with its real connector, joined as Quarkus joins them, following a real fleet. */
@@ -50,7 +50,7 @@ final class FollowingStage implements AutoCloseable {
         stage = new PrimaryStage(
                 connector,
                 state,
-                AddressRule.ANY,
+                AllowedAddressPolicy.ANY,
                 () -> tell(watcher),
                 event -> told.add(new Told(Instant.now(), event)),
                 Clock.systemUTC());
@@ -96,7 +96,7 @@ final class FollowingStage implements AutoCloseable {
     }
 
     static WatchedService watch(RedisFleet fleet, List<SentinelProcess> sentinels) {
-        return watch(fleet, fleet.redis(), sentinels, Optional.empty(), Optional.empty(), CheckTls.OFF);
+        return watch(fleet, fleet.redis(), sentinels, Optional.empty(), Optional.empty(), HealthCheckTlsSettings.OFF);
     }
 
     static WatchedService watch(
@@ -105,7 +105,7 @@ final class FollowingStage implements AutoCloseable {
             List<SentinelProcess> sentinels,
             Optional<Login> redis,
             Optional<Login> login,
-            CheckTls tls) {
+            HealthCheckTlsSettings tls) {
         SentinelSettings settings = new SentinelSettings(
                 fleet.master(),
                 sentinels.stream().map(one -> local(one.port())).toList(),

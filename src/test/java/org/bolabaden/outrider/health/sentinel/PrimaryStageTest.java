@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
 import org.bolabaden.outrider.support.observe.ScrapedMeters;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,7 +128,7 @@ class PrimaryStageTest {
             RedisProcess next = fleet.redis().get(1);
             WatchedService byRole = new WatchedService(
                     FollowingStage.SERVICE,
-                    new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF),
+                    new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF),
                     FollowingStage.listed(fleet.redis()));
             try (FollowingStage following = FollowingStage.of(directory, byRole)) {
                 following.awaitOffered(old);

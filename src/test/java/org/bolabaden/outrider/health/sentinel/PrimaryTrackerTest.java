@@ -26,7 +26,7 @@ import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Test;
 
 /** Who is followed in which way, what is kept over changes of the registry, and what is told. */
@@ -61,8 +61,8 @@ class PrimaryTrackerTest {
                         PLACES,
                         Optional.empty(),
                         Optional.empty(),
-                        CheckTls.OFF,
-                        CheckTls.OFF,
+                        HealthCheckTlsSettings.OFF,
+                        HealthCheckTlsSettings.OFF,
                         Optional.empty())),
                 LISTED);
     }
@@ -269,7 +269,8 @@ class PrimaryTrackerTest {
     }
 
     private static WatchedService byRole() {
-        return new WatchedService(SERVICE, new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF), LISTED);
+        return new WatchedService(
+                SERVICE, new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF), LISTED);
     }
 
     private static WatchedService byHand(Endpoint backend) {

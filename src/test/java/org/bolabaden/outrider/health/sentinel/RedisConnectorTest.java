@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ class RedisConnectorTest {
     }
 
     private static ConnectionTarget place(String host, int port, Optional<Login> login) {
-        return new ConnectionTarget(new Endpoint(host, port), login, CheckTls.OFF, LoginUse.WHERE_TAKEN);
+        return new ConnectionTarget(new Endpoint(host, port), login, HealthCheckTlsSettings.OFF, LoginUse.WHERE_TAKEN);
     }
 
     private static long descriptors() {

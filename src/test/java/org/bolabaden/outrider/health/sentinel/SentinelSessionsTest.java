@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,12 +124,14 @@ class SentinelSessionsTest {
         }
     }
 
-    private CheckTls trusting() {
-        return new CheckTls(true, Optional.of(directory.resolve("ca.pem")), Optional.empty(), Optional.empty());
+    private HealthCheckTlsSettings trusting() {
+        return new HealthCheckTlsSettings(
+                true, Optional.of(directory.resolve("ca.pem")), Optional.empty(), Optional.empty());
     }
 
     private org.bolabaden.outrider.health.sentinel.decision.WatchedService watch(
-            RedisFleet fleet, RedisSecurity redis, RedisSecurity sentinels, CheckTls tls) throws Exception {
+            RedisFleet fleet, RedisSecurity redis, RedisSecurity sentinels, HealthCheckTlsSettings tls)
+            throws Exception {
         return FollowingStage.watch(
                 fleet,
                 fleet.redis(),
@@ -173,7 +175,13 @@ class SentinelSessionsTest {
     private static org.bolabaden.outrider.health.sentinel.decision.WatchedService through(
             RedisFleet fleet, SentinelRelay relay, Optional<Login> login) {
         SentinelSettings settings = new SentinelSettings(
-                fleet.master(), List.of(relay.place()), login, login, CheckTls.OFF, CheckTls.OFF, Optional.empty());
+                fleet.master(),
+                List.of(relay.place()),
+                login,
+                login,
+                HealthCheckTlsSettings.OFF,
+                HealthCheckTlsSettings.OFF,
+                Optional.empty());
         return new org.bolabaden.outrider.health.sentinel.decision.WatchedService(
                 FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(fleet.redis()));
     }
@@ -181,7 +189,7 @@ class SentinelSessionsTest {
     @Test
     void aCertificateForAnotherNameIsRefused() throws Exception {
         RedisSecurity security = RedisSecurity.none().withTls(directory);
-        CheckTls other = new CheckTls(
+        HealthCheckTlsSettings other = new HealthCheckTlsSettings(
                 true, Optional.of(directory.resolve("ca.pem")), Optional.of("other.example.org"), Optional.empty());
         try (RedisFleet fleet = RedisFleet.in(directory).security(security).start();
                 FollowingStage following = FollowingStage.of(directory, watch(fleet, security, security, other))) {
@@ -196,7 +204,8 @@ class SentinelSessionsTest {
         RedisSecurity right = RedisSecurity.passwords("redis-secret", "sentinel-secret");
         RedisSecurity wrong = RedisSecurity.passwords("redis-secret", "wrong-secret");
         try (RedisFleet fleet = RedisFleet.in(directory).security(right).start();
-                FollowingStage following = FollowingStage.of(directory, watch(fleet, right, wrong, CheckTls.OFF))) {
+                FollowingStage following =
+                        FollowingStage.of(directory, watch(fleet, right, wrong, HealthCheckTlsSettings.OFF))) {
             assertThat(following.awaitEvent("sentinel_lost").event().reason().orElseThrow())
                     .contains("WRONGPASS");
 
@@ -214,8 +223,8 @@ class SentinelSessionsTest {
         RedisSecurity servers = new RedisSecurity(login, Optional.empty(), Optional.empty());
         RedisSecurity configured = new RedisSecurity(login, login, Optional.empty());
         try (RedisFleet fleet = RedisFleet.in(directory).security(servers).start();
-                FollowingStage following =
-                        FollowingStage.of(directory, watch(fleet, configured, configured, CheckTls.OFF))) {
+                FollowingStage following = FollowingStage.of(
+                        directory, watch(fleet, configured, configured, HealthCheckTlsSettings.OFF))) {
             RedisProcess old = fleet.primary();
             following.awaitOffered(old);
             old.kill();
@@ -232,7 +241,7 @@ class SentinelSessionsTest {
         try (RedisFleet fleet = RedisFleet.in(directory).security(security).start()) {
             fleet.sentinels().forEach(one -> one.ask("ACL", "SETUSER", "outrider", "resetchannels"));
             try (FollowingStage following =
-                    FollowingStage.of(directory, watch(fleet, security, security, CheckTls.OFF))) {
+                    FollowingStage.of(directory, watch(fleet, security, security, HealthCheckTlsSettings.OFF))) {
                 RedisProcess old = fleet.primary();
                 following.awaitOffered(old);
                 assertThat(following
@@ -265,8 +274,8 @@ class SentinelSessionsTest {
                     List.of(FollowingStage.local(sentinel.port())),
                     Optional.empty(),
                     Optional.empty(),
-                    CheckTls.OFF,
-                    CheckTls.OFF,
+                    HealthCheckTlsSettings.OFF,
+                    HealthCheckTlsSettings.OFF,
                     Optional.empty());
             try (FollowingStage following = FollowingStage.of(
                     directory,
@@ -288,7 +297,7 @@ class SentinelSessionsTest {
         RedisSecurity security = RedisSecurity.users("redis-secret", "sentinel-secret");
         try (RedisFleet fleet = RedisFleet.in(directory).security(security).start();
                 FollowingStage following =
-                        FollowingStage.of(directory, watch(fleet, security, security, CheckTls.OFF))) {
+                        FollowingStage.of(directory, watch(fleet, security, security, HealthCheckTlsSettings.OFF))) {
             following.awaitOffered(fleet.primary());
 
             fleet.sentinels().getFirst().ask("ACL", "SETUSER", "outrider", "-sentinel|master");
@@ -342,7 +351,8 @@ class SentinelSessionsTest {
             }
             try (FollowingStage following = FollowingStage.of(
                     directory,
-                    FollowingStage.watch(fleet, fleet.redis(), fleet.sentinels(), redis, sentinel, CheckTls.OFF))) {
+                    FollowingStage.watch(
+                            fleet, fleet.redis(), fleet.sentinels(), redis, sentinel, HealthCheckTlsSettings.OFF))) {
                 Optional<Endpoint> there = Optional.of(FollowingStage.local(stranger.getLocalPort()));
                 await().atMost(FollowingStage.PATIENCE)
                         .until(() -> following.stage().statuses().get(FollowingStage.SERVICE).sentinels().stream()

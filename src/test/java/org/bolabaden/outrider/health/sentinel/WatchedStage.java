@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** A stage that follows a real fleet, and a watcher of all that it puts into force. */
 final class WatchedStage implements AutoCloseable {
@@ -51,7 +51,13 @@ final class WatchedStage implements AutoCloseable {
             List<Endpoint> sentinels,
             Optional<Duration> isolation) {
         SentinelSettings settings = new SentinelSettings(
-                fleet.master(), sentinels, Optional.empty(), Optional.empty(), CheckTls.OFF, CheckTls.OFF, isolation);
+                fleet.master(),
+                sentinels,
+                Optional.empty(),
+                Optional.empty(),
+                HealthCheckTlsSettings.OFF,
+                HealthCheckTlsSettings.OFF,
+                isolation);
         WatchedService watch = new WatchedService(
                 FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(listed));
         WatchedStage stage = new WatchedStage(state(directory), fleet, watch);

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Rules;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
@@ -27,7 +27,7 @@ class BackendHealthTest {
         return START.plusSeconds(seconds);
     }
 
-    private static ProbeResult result(Kind failure, PeerDetails seen, Instant when) {
+    private static ProbeResult result(Kind failure, ProbeTargetDetails seen, Instant when) {
         return new ProbeResult(
                 when,
                 new ProbeResult.Timings(0, 2_000_000, 0, 0, 1),
@@ -38,7 +38,7 @@ class BackendHealthTest {
     }
 
     private static BackendHealth after(BackendHealth health, Kind failure, long seconds) {
-        return health.after(result(failure, PeerDetails.NOTHING, at(seconds)), at(seconds), GUARDED);
+        return health.after(result(failure, ProbeTargetDetails.NOTHING, at(seconds)), at(seconds), GUARDED);
     }
 
     private static BackendHealth up() {
@@ -97,7 +97,7 @@ class BackendHealthTest {
 
     @Test
     void theLastCheckTellsUntilWhenTheCertificateIsValid() {
-        PeerDetails certificate = new PeerDetails(Optional.of(at(99)), Optional.empty(), false);
+        ProbeTargetDetails certificate = new ProbeTargetDetails(Optional.of(at(99)), Optional.empty(), false);
         BackendHealth seen = up().after(result(null, certificate, at(1)), at(1), GUARDED);
 
         assertThat(seen.certificateExpiry()).contains(at(99));

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Rules;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.Transitions;
@@ -32,7 +32,7 @@ class BackendVerdictRulesTest {
     }
 
     private static BackendHealth after(
-            BackendHealth health, Kind failure, PeerDetails seen, double seconds, Rules rules) {
+            BackendHealth health, Kind failure, ProbeTargetDetails seen, double seconds, Rules rules) {
         ProbeResult result = new ProbeResult(
                 at(seconds),
                 new ProbeResult.Timings(0, 1, 0, 0, 1),
@@ -44,11 +44,11 @@ class BackendVerdictRulesTest {
     }
 
     private static BackendHealth passed(BackendHealth health, double seconds, Rules rules) {
-        return after(health, null, PeerDetails.NOTHING, seconds, rules);
+        return after(health, null, ProbeTargetDetails.NOTHING, seconds, rules);
     }
 
     private static BackendHealth failed(BackendHealth health, Kind failure, double seconds, Rules rules) {
-        return after(health, failure, PeerDetails.NOTHING, seconds, rules);
+        return after(health, failure, ProbeTargetDetails.NOTHING, seconds, rules);
     }
 
     private static BackendHealth unknown() {
@@ -89,8 +89,8 @@ class BackendVerdictRulesTest {
 
     @Test
     void whatACommandSaidIsInTheReasonAndSilenceIsNot() {
-        PeerDetails words = new PeerDetails(Optional.empty(), Optional.of("disk full"), true);
-        PeerDetails wordless = new PeerDetails(Optional.empty(), Optional.of(""), true);
+        ProbeTargetDetails words = new ProbeTargetDetails(Optional.empty(), Optional.of("disk full"), true);
+        ProbeTargetDetails wordless = new ProbeTargetDetails(Optional.empty(), Optional.of(""), true);
 
         assertThat(after(unknown(), Kind.REFUSED, words, 0, PLAIN).verdict().reason())
                 .isEqualTo("its first check failed: refused (disk full)");

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.junit.jupiter.api.Test;
 
 class ReachabilityEvidenceTest {
-    private static final PeerDetails SAID = new PeerDetails(Optional.empty(), Optional.of("OK"), true);
+    private static final ProbeTargetDetails SAID = new ProbeTargetDetails(Optional.empty(), Optional.of("OK"), true);
 
-    private static ProbeResult result(Kind failure, PeerDetails observed) {
+    private static ProbeResult result(Kind failure, ProbeTargetDetails observed) {
         return new ProbeResult(
                 Instant.EPOCH,
                 new ProbeResult.Timings(0, 0, 0, 0, 1),
@@ -29,10 +29,11 @@ class ReachabilityEvidenceTest {
 
     @Test
     void whoAnswersInWhateverWayWasHeard() {
-        assertThat(evidence(result(null, PeerDetails.NOTHING))).isPresent();
-        assertThat(evidence(result(Kind.REFUSED, PeerDetails.NOTHING))).isPresent();
-        assertThat(evidence(result(Kind.STATUS, PeerDetails.NOTHING))).isPresent();
-        assertThat(evidence(result(Kind.CONNECT_TIMEOUT, PeerDetails.NOTHING))).isEmpty();
+        assertThat(evidence(result(null, ProbeTargetDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.REFUSED, ProbeTargetDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.STATUS, ProbeTargetDetails.NOTHING))).isPresent();
+        assertThat(evidence(result(Kind.CONNECT_TIMEOUT, ProbeTargetDetails.NOTHING)))
+                .isEmpty();
     }
 
     @Test
@@ -46,7 +47,7 @@ class ReachabilityEvidenceTest {
         assertThat(ReachabilityEvidence.silent(result(Kind.EXEC, SAID))).isTrue();
         assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, SAID)))
                 .isTrue();
-        assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, PeerDetails.NOTHING)))
+        assertThat(ReachabilityEvidence.silent(result(Kind.RESPONSE_TIMEOUT, ProbeTargetDetails.NOTHING)))
                 .isFalse();
         assertThat(ReachabilityEvidence.silent(result(null, SAID))).isFalse();
     }
@@ -63,7 +64,7 @@ class ReachabilityEvidenceTest {
 
         assertThat(ReachabilityEvidence.of("node2", connected, finished))
                 .contains(new ReachabilityEvidence("node2", Instant.EPOCH, Instant.EPOCH.plusMillis(1)));
-        assertThat(ReachabilityEvidence.of("node2", result(Kind.REFUSED, PeerDetails.NOTHING), finished))
+        assertThat(ReachabilityEvidence.of("node2", result(Kind.REFUSED, ProbeTargetDetails.NOTHING), finished))
                 .contains(new ReachabilityEvidence("node2", Instant.EPOCH, finished));
     }
 }

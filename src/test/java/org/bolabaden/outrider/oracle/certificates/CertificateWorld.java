@@ -21,7 +21,7 @@ import org.bolabaden.outrider.endtoend.rig.FleetNode;
 import org.bolabaden.outrider.endtoend.rig.InstalledNode;
 import org.bolabaden.outrider.endtoend.rig.Installer;
 import org.bolabaden.outrider.endtoend.rig.NamespaceSockets;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Installed nodes with a round's containers, in a network with their own name servers and their own Pebble. */
 final class CertificateWorld implements AutoCloseable {
@@ -47,7 +47,7 @@ final class CertificateWorld implements AutoCloseable {
         List<Integer> edges = IntStream.rangeClosed(11, 10 + nodes).boxed().toList();
         servers = new NameServers(fleet.network(), INTERNET, directory, new SituationZones(round, edges));
         authority = new Authority(fleet.network(), INTERNET, directory, Duration.ofDays(90));
-        visitors = HostRoots.context(Optional.of(authority.root())).getSocketFactory();
+        visitors = SystemTrustManager.context(Optional.of(authority.root())).getSocketFactory();
         serveAStrangersPage(directory);
         for (int number = 1; number <= nodes; number++) {
             FleetNode node = fleet.node(number);

@@ -46,7 +46,7 @@ public final class HostileRequests {
     }
 
     private static Reading wish(byte[] input) throws IOException {
-        DrainRequest wish = DrainRequests.read(text(input));
+        DrainRequest wish = DrainRequestParser.read(text(input));
         List<String> told = new ArrayList<>();
         wish.reason().ifPresent(told::add);
         return Reading.taken().telling(told);

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.checks.Check;
@@ -28,18 +28,18 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
-import org.bolabaden.outrider.fleet.discovery.services.WatchedBackend;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
-import org.bolabaden.outrider.report.frontdoor.Handshakes.Target;
+import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
 import org.bolabaden.outrider.support.cause.StepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,12 +64,13 @@ class CertificateWatchTest {
 
     private final List<Target> asked = new ArrayList<>();
     private final List<Backend> probed = new ArrayList<>();
-    private final List<WatchedBackend> watched = new ArrayList<>();
+    private final List<DiscoveredBackend> watched = new ArrayList<>();
     private final Set<BackendId> rechecked = ConcurrentHashMap.newKeySet();
     private final Map<BackendId, ProbeResult> lastChecks = new ConcurrentHashMap<>();
     private final EdgeCertificates edge = new EdgeCertificates(new NoFleet(), _ -> {}, InstantSource.system());
     private final ProbeEngine engine = ProbeEngine.start(
-            new ProbeSettings(8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), AddressRule.ANY),
+            new ProbeSettings(
+                    8, "outrider/test", () -> null, _ -> true, new NodeName("alder"), AllowedAddressPolicy.ANY),
             (_, _) -> PATIENCE,
             _ -> {});
     private long now;
@@ -77,9 +78,9 @@ class CertificateWatchTest {
     private Optional<Endpoint> answering = Optional.empty();
 
     private final CertificateWatch watch = new CertificateWatch(
-            new Handshakes(this::handshake, new EdgeBudget(() -> now), () -> now),
+            new TlsHandshakeProber(this::handshake, new EdgeBudget(() -> now), () -> now),
             edge,
-            new BackendCertificates(new BackendCertificates.Inputs(
+            new CertificateChangeRecheck(new CertificateChangeRecheck.Inputs(
                     () -> List.copyOf(watched),
                     backend -> Optional.ofNullable(lastChecks.get(backend)),
                     backend -> {
@@ -130,7 +131,7 @@ class CertificateWatchTest {
         Path chain = Files.writeString(Files.createTempFile(directory, "chain", ".pem"), issued.fullChain());
         Path key = Files.writeString(Files.createTempFile(directory, "key", ".pem"), issued.key());
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(PemFiles.credentials(new CheckTls.Credentials(chain, key)), null, null);
+        context.init(PemFiles.credentials(new HealthCheckTlsSettings.Credentials(chain, key)), null, null);
         return TestingHttpServer.overTls(context, TestingHttpServer.status(200, "ok"));
     }
 
@@ -150,7 +151,7 @@ class CertificateWatchTest {
                 Optional.of(URI.create("https://" + address(server))),
                 new UpstreamTls(Optional.of(authority.root()), Optional.of(host)),
                 new Check.Tls(new Check.Common(SCHEDULE), Duration.ZERO, Optional.empty()));
-        watched.add(new WatchedBackend(backend, host, false, false, Optional.empty()));
+        watched.add(new DiscoveredBackend(backend, host, false, false, Optional.empty()));
         lastChecks.put(
                 id,
                 new ProbeResult(
@@ -159,7 +160,7 @@ class CertificateWatchTest {
                         Optional.empty(),
                         Optional.empty(),
                         200,
-                        new PeerDetails(Optional.of(seen.keyed().facts().notAfter()), Optional.empty(), false)));
+                        new ProbeTargetDetails(Optional.of(seen.keyed().facts().notAfter()), Optional.empty(), false)));
         return id;
     }
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,14 +21,18 @@ class ServedCertificatesViewTest {
     private static final String SHOP = "shop.example.org";
     private static final String WILD = "*.example.org";
     private static final List<CertificateFacts> OF_SHOP = List.of(new CertificateFacts(
-            NameSet.of(SHOP), day(-1), day(44), "a".repeat(64), CertificateOrigin.orderedBy(new NodeName("birch"))));
+            CertificateDomains.of(SHOP),
+            day(-1),
+            day(44),
+            "a".repeat(64),
+            CertificateOrigin.orderedBy(new NodeName("birch"))));
 
     private static Instant day(int number) {
         return NOW.plus(Duration.ofDays(number));
     }
 
     private static TlsHandshakeResult shows(int from, int to) {
-        return new TlsHandshakeResult.Shows(new PresentedCertificate(NameSet.of(WILD), day(from), day(to)));
+        return new TlsHandshakeResult.Shows(new PresentedCertificate(CertificateDomains.of(WILD), day(from), day(to)));
     }
 
     private static ServedCertificatesView alone(Map<String, TlsHandshakeResult> answers) {

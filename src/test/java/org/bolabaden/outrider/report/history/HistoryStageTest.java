@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.report.verdict.UpdateGrace;
 import org.bolabaden.outrider.report.verdict.Verdict;
@@ -55,7 +55,7 @@ class HistoryStageTest {
     @BeforeEach
     void start() {
         history = new HistoryStage(
-                state, "node1", this::sample, () -> Map.of("www", counted), new Observer(), log, () -> now);
+                state, "node1", this::sample, () -> Map.of("www", counted), new DryRunObserver(), log, () -> now);
         history.look();
     }
 
@@ -221,7 +221,7 @@ class HistoryStageTest {
 
             assertThat(incidents()).startsWith(Duration.ofSeconds(20));
             assertThat(history.events(1_000))
-                    .allMatch(line -> Journal.parse(line).isPresent());
+                    .allMatch(line -> RotatingJsonLog.parse(line).isPresent());
         }
     }
 
@@ -230,7 +230,8 @@ class HistoryStageTest {
     void aYearOfAThousandServicesWithAHundredIncidentsADayTakesLessThanTenMegabytes() throws IOException {
         Path directory = state.resolve("history");
         UptimeFiles files = new UptimeFiles(directory, why -> {});
-        Journal journal = new Journal(directory.resolve("incidents.jsonl"), HistoryStage.INCIDENT_BYTES);
+        RotatingJsonLog journal =
+                new RotatingJsonLog(directory.resolve("incidents.jsonl"), HistoryStage.INCIDENT_BYTES);
         Random random = new Random(1);
         Map<String, LastDayUptime> all = new HashMap<>();
         IntStream.range(0, 1_000)

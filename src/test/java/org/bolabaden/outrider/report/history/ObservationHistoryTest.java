@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.apply.haproxy.traffic.Observation;
-import org.bolabaden.outrider.apply.haproxy.traffic.Observer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +19,7 @@ class ObservationHistoryTest {
           {"kind": "slow", "state": "ongoing", "server": "web/one", "began": "1970-01-01T00:00:10Z", "seconds": 5}]}
         """);
         for (int start = 0; start < 2; start++) {
-            ObservationHistory kept = new ObservationHistory(directory, new Observer());
+            ObservationHistory kept = new ObservationHistory(directory, new DryRunObserver());
             kept.write(Instant.ofEpochSecond(60), false);
 
             assertThat(kept.since(Instant.ofEpochSecond(14)))

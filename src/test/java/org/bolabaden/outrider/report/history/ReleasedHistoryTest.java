@@ -38,7 +38,7 @@ class ReleasedHistoryTest {
     void everyStoredEventIsRead() throws IOException {
         Path events = HISTORY.resolve("events.jsonl");
 
-        assertThat(new Journal(events, 500_000).newestFirst("").map(Object::toString))
+        assertThat(new RotatingJsonLog(events, 500_000).newestFirst("").map(Object::toString))
                 .containsExactlyElementsOf(Files.readAllLines(events).reversed().stream()
                         .filter(line -> !line.isEmpty())
                         .toList());

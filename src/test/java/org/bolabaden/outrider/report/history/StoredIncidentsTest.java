@@ -30,7 +30,7 @@ class StoredIncidentsTest {
     @Test
     void endedIncidentsAreWrittenBackUnchanged() throws Exception {
         for (Path file : StoredFiles.released("incidents.jsonl")) {
-            assertThat(new Journal(file, 1 << 20).newestFirst(""))
+            assertThat(new RotatingJsonLog(file, 1 << 20).newestFirst(""))
                     .isNotEmpty()
                     .allSatisfy(line -> assertThat(JsonRecords.text(JsonRecords.read(line, Incident.class)))
                             .isEqualTo(line.toString()));

@@ -45,14 +45,14 @@ final class SharedPhone {
         boolean shares = true;
 
         Condition own = Condition.WELL;
-        private final SenderOrder turn;
+        private final SenderStagger turn;
         private NoticeTracker tracker;
         private List<Cause> causes = List.of();
         private Map<String, ReceiverReport> heard = Map.of();
 
         Node(String name) {
             this.name = name;
-            turn = new SenderOrder(name);
+            turn = new SenderStagger(name);
             restart();
         }
 

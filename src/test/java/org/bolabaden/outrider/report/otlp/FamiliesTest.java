@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class FamiliesTest {
-    private static final MetricFrame FRAME =
-            new MetricFrame(Resource.getDefault(), InstrumentationScopeInfo.create("test"), 1, 2);
+    private static final MetricExportContext FRAME =
+            new MetricExportContext(Resource.getDefault(), InstrumentationScopeInfo.create("test"), 1, 2);
 
     @Test
     void aSourcesFamiliesAreGaugesAndSumsWithTheirLabels() {
-        CollectedFamilies families = new CollectedFamilies(FRAME);
+        OtlpMetricsCollector families = new OtlpMetricsCollector(FRAME);
         families.family("outrider_backend_up", MetricType.GAUGE, "1 while it is up.");
         families.sample().label("service", "web").is(1);
         families.family("outrider_backend_transitions_total", MetricType.COUNTER, "Changes.");
@@ -49,7 +49,7 @@ class FamiliesTest {
 
     @Test
     void aFamilyWithoutSamplesIsLeftOut() {
-        CollectedFamilies families = new CollectedFamilies(FRAME);
+        OtlpMetricsCollector families = new OtlpMetricsCollector(FRAME);
         families.family("outrider_sentinel_up", MetricType.GAUGE, "1 while it is heard.");
 
         assertThat(families.all()).isEmpty();
@@ -66,7 +66,7 @@ class FamiliesTest {
             histogram.labels("fast").observe(seconds);
         }
 
-        MetricData metric = new MeterFamilies(registry).all(FRAME).getFirst();
+        MetricData metric = new MeterToOtlpConverter(registry).all(FRAME).getFirst();
 
         assertThat(metric.getType()).isEqualTo(MetricDataType.HISTOGRAM);
         assertThat(metric.getUnit()).isEqualTo("s");
@@ -83,17 +83,19 @@ class FamiliesTest {
         CollectorRegistry registry = new CollectorRegistry();
         Counter.build("outrider_things", "Things.").register(registry).inc(5);
 
-        assertThat(new MeterFamilies(registry).all(FRAME)).singleElement().satisfies(metric -> {
-            assertThat(metric.getName()).isEqualTo("outrider_things");
-            assertThat(metric.getDoubleSumData().getPoints())
-                    .singleElement()
-                    .satisfies(point -> assertThat(point.getValue()).isEqualTo(5));
-        });
+        assertThat(new MeterToOtlpConverter(registry).all(FRAME))
+                .singleElement()
+                .satisfies(metric -> {
+                    assertThat(metric.getName()).isEqualTo("outrider_things");
+                    assertThat(metric.getDoubleSumData().getPoints())
+                            .singleElement()
+                            .satisfies(point -> assertThat(point.getValue()).isEqualTo(5));
+                });
     }
 
     @Test
     void aSumAndACountAreOneSummaryOrTheyWouldBeRenamedAsCounters() {
-        CollectedFamilies families = new CollectedFamilies(FRAME);
+        OtlpMetricsCollector families = new OtlpMetricsCollector(FRAME);
         families.family("outrider_traefik_response_seconds", MetricType.SUMMARY, "Took.");
         families.sample("_sum").label("service", "web").is(1.5);
         families.sample("_count").label("service", "web").is(3);

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.peers.CheckCountReports.Checked;
-import org.bolabaden.outrider.fleet.traefik.TraefikSeries;
+import org.bolabaden.outrider.fleet.traefik.TraefikMetricKey;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.RequestCounts;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class TraefikClientRequestsTest {
     private static final String HERE = "https://10.8.0.1:443";
     private static final String THERE = "https://10.8.0.2:443";
-    private static final TraefikSeries SHOP = new TraefikSeries("shop@file", "shop@file", false);
+    private static final TraefikMetricKey SHOP = new TraefikMetricKey("shop@file", "shop@file", false);
 
     private final Registry registry = TestBackends.registry(
             DiscoveredServices.of("shop.test")
@@ -48,7 +48,7 @@ class TraefikClientRequestsTest {
     private long now;
 
     /** Two seconds pass, with that growth of Traefik's counters and those checks. */
-    private void step(Map<TraefikSeries, RequestCounts> grown, Map<Checked, RequestCounts> checks) {
+    private void step(Map<TraefikMetricKey, RequestCounts> grown, Map<Checked, RequestCounts> checks) {
         now += Duration.ofSeconds(2).toNanos();
         visitors.next(new TraefikClientRequests.Input(
                         registry, traefik, Optional.of(grown), now, checks, _ -> unserved, now))
@@ -56,7 +56,7 @@ class TraefikClientRequestsTest {
     }
 
     private void counts(String router, String service, boolean failed, long requests) {
-        step(Map.of(new TraefikSeries(router, service, failed), RequestCounts.timed(requests, 0, failed)), Map.of());
+        step(Map.of(new TraefikMetricKey(router, service, failed), RequestCounts.timed(requests, 0, failed)), Map.of());
     }
 
     private static Map<Checked, RequestCounts> checks(String service, long count, double seconds) {
@@ -148,7 +148,7 @@ class TraefikClientRequestsTest {
 
     @Test
     void requestsThatWereReadLongAgoAreNotHeldAgainWhenTheyAreFirstAskedFor() {
-        Map<TraefikSeries, RequestCounts> grown = Map.of(SHOP, RequestCounts.timed(4, 0, false));
+        Map<TraefikMetricKey, RequestCounts> grown = Map.of(SHOP, RequestCounts.timed(4, 0, false));
         long later = Duration.ofSeconds(7).toNanos();
 
         assertThat(visitors.next(new TraefikClientRequests.Input(

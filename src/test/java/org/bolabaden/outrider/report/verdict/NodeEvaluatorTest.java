@@ -19,12 +19,12 @@ import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.routing.names.WantedName;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.Situation;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -62,13 +62,13 @@ class NodeEvaluatorTest {
                 NOW,
                 plan,
                 Map.of(BACKEND.id(), BackendHealth.adopted(NOW, InetAddress.getLoopbackAddress())),
-                Proxies.SILENT,
+                EffectiveBackends.SILENT,
                 EventSilences.planned(new Registry("1", Map.of(), Map.of(), false), Drains.NONE, NOW),
                 List.of(new VerdictInput.OfNode("alder", VerdictInput.Contact.ANSWERS, NOW, "", Map.of(), false)),
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                EdgeEvidence.of(List.of(ways)),
+                LocalProxyEvidence.of(List.of(ways)),
                 Findings.NONE);
     }
 
@@ -125,7 +125,8 @@ class NodeEvaluatorTest {
                 1,
                 Map.of(),
                 PLAN.forwarding(),
-                new PlannedRouting(names, List.of(), List.of(), OwnFiles.NONE, false, false, GoneNames.NONE));
+                new PlannedRouting(
+                        names, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneNames.NONE));
 
         Verdict verdict = judge(state(plan, way("on.alder", Result.FAILED)));
 

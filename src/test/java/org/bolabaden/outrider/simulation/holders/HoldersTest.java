@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -504,7 +504,7 @@ class HoldersTest {
         FleetClaims claims = FleetClaims.of(
                 restored.name, Optional.empty(), restored.decided().report().containers());
         MissingName awaited =
-                MissingName.notRestored(OfferedName.of(claims.all().getFirst()), fleet.now);
+                MissingName.notRestored(StoredClaimKey.of(claims.all().getFirst()), fleet.now);
         fleet.down(shop);
         restored.saved = new SavedRouting(
                 SavedRouting.NONE.routes(),

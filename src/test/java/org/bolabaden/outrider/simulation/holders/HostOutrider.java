@@ -28,7 +28,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
@@ -40,14 +40,14 @@ import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.CheckedCopies;
+import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
-import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -84,7 +84,7 @@ final class HostOutrider {
             saved = withHolders(saved, withoutRefusals(saved.holders()));
         }
         dead = new TreeMap<>(saved.owners().dead());
-        decide(RoutingMemory.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()), Map.of());
+        decide(RoutingCarryOver.of(saved, host.files, new HopSecret("0".repeat(32)), host.now()), Map.of());
         host.lostState = false;
     }
 
@@ -185,7 +185,7 @@ final class HostOutrider {
     }
 
     private Map<CopyState.Of, CopyState> checked() {
-        return CheckedCopies.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
+        return CopyHealthSource.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
     private boolean decide() {
@@ -196,7 +196,7 @@ final class HostOutrider {
         return true;
     }
 
-    private void decide(RoutingMemory memory, Map<CopyState.Of, CopyState> checked) {
+    private void decide(RoutingCarryOver memory, Map<CopyState.Of, CopyState> checked) {
         Routing before = last;
         last = FleetRouting.decide(
                 new FleetFacts(
@@ -204,7 +204,7 @@ final class HostOutrider {
                         new FleetFacts.OwnNode(
                                 Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
                         peers(),
-                        new FleetFacts.LinkFacts(KnownHops.NOTHING, Links.WHOLE, Map.copyOf(dead)),
+                        new FleetFacts.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
                         PassthroughFacts.NONE,
                         host.drains(),
                         host.now(),
@@ -236,8 +236,8 @@ final class HostOutrider {
         return running.with(all, "planned");
     }
 
-    private PeerFacts peers() {
-        return new PeerFacts(
+    private LatestPeerReports peers() {
+        return new LatestPeerReports(
                         part(NodeReport::offers),
                         part(NodeReport::containers),
                         part(NodeReport::ages),

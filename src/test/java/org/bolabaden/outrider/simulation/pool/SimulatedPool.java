@@ -28,7 +28,7 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.outliers.SimulatedOutliers;
-import org.bolabaden.outrider.plan.FleetPart;
+import org.bolabaden.outrider.plan.FleetPlanExtension;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.plan.ServerRule;
@@ -79,7 +79,7 @@ final class SimulatedPool {
         planner = new Planner(
                 new Planner.Sources(
                         () -> plan.sequence() + 1,
-                        () -> new Planner.Routed(running, _ -> FleetPart.NONE),
+                        () -> new Planner.Routed(running, _ -> FleetPlanExtension.NONE),
                         probes.health,
                         Map::of,
                         _ -> drains,

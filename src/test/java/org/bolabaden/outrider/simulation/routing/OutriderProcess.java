@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
-import org.bolabaden.outrider.fleet.routing.RoutingMemory;
+import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
@@ -50,7 +50,7 @@ final class OutriderProcess {
         this.sources = new SimulatedSources(machine, fleet);
         this.outputs = new SimulatedOutputs(machine, fleet);
         HopSecret mark = new HopSecret("%016x%016x".formatted(machine.state.losses, machine.address.hashCode()));
-        this.last = decideFrom(RoutingMemory.of(machine.state.routing, machine.files, mark, fleet.now()));
+        this.last = decideFrom(RoutingCarryOver.of(machine.state.routing, machine.files, mark, fleet.now()));
         this.report = reportOf(last.routing().report());
     }
 
@@ -122,7 +122,7 @@ final class OutriderProcess {
         return true;
     }
 
-    private Decision decideFrom(RoutingMemory memory) {
+    private Decision decideFrom(RoutingCarryOver memory) {
         FleetFacts facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
         Routing decided = FleetRouting.decide(facts, memory);
         if (fleet.checksKeptResults()) {

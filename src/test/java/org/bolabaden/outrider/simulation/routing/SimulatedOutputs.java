@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.routing.CheckedCopies;
+import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.Routing;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
@@ -83,7 +83,7 @@ final class SimulatedOutputs {
     }
 
     Map<CopyState.Of, CopyState> checked(OutriderProcess.Decision decided) {
-        return CheckedCopies.of(
+        return CopyHealthSource.of(
                 decided.routing(),
                 id -> Optional.ofNullable(verdicts.get(id)),
                 decided.facts().drains(),

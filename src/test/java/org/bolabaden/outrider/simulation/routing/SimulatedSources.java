@@ -21,8 +21,8 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.FleetFacts;
-import org.bolabaden.outrider.fleet.routing.reports.PeerFacts;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
@@ -42,7 +42,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The sources of one process's {@link FleetFacts}, in the place of {@code FactSources}. Each step returns true if it has changed
+ * The sources of one process's {@link FleetFacts}, in the place of {@code FleetFactSources}. Each step returns true if it has changed
  * something.
  */
 final class SimulatedSources {
@@ -59,8 +59,8 @@ final class SimulatedSources {
     private final Map<NodeName, String> underWay = new TreeMap<>();
     private final Map<NodeName, String> heardTexts = new TreeMap<>();
     private final Map<NodeName, NodeReport> heard = new TreeMap<>();
-    private final PeerFacts reused =
-            new PeerFacts(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Map.of(), Set.of());
+    private final LatestPeerReports reused =
+            new LatestPeerReports(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Map.of(), Set.of());
 
     private Optional<TraefikPollResult> traefik = Optional.empty();
     private List<Instance> seen = List.of();
@@ -90,7 +90,7 @@ final class SimulatedSources {
                 machine.files,
                 new FleetFacts.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
-                new FleetFacts.LinkFacts(machine.state.hops, Links.WHOLE, dead),
+                new FleetFacts.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
                 new PassthroughFacts(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
@@ -100,8 +100,8 @@ final class SimulatedSources {
                 checked);
     }
 
-    private PeerFacts peers() {
-        PeerFacts now = new PeerFacts(
+    private LatestPeerReports peers() {
+        LatestPeerReports now = new LatestPeerReports(
                 part(NodeReport::offers),
                 part(NodeReport::containers),
                 part(NodeReport::ages),
@@ -176,7 +176,7 @@ final class SimulatedSources {
         return true;
     }
 
-    /** Asks Traefik which version of the passed routers it has loaded, as {@code PassThrough} does. */
+    /** Asks Traefik which version of the passed routers it has loaded, as {@code PassthroughFactSource} does. */
     boolean askTraefik() {
         if (!purging && machine.state.leases.leases().ending().isEmpty()) {
             return false;

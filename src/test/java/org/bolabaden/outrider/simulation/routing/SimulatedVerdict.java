@@ -18,14 +18,14 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.EdgeEvidence;
 import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.Verdict;
@@ -95,13 +95,13 @@ final class SimulatedVerdict {
                 plan,
                 checks.entrySet().stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, check -> health(check.getValue()))),
-                Proxies.SILENT,
+                EffectiveBackends.SILENT,
                 EventSilences.planned(running.registry(), drains, now),
                 nodes,
                 Optional.empty(),
                 Map.of(),
                 List.of(),
-                EdgeEvidence.of(evidence),
+                LocalProxyEvidence.of(evidence),
                 Findings.NONE);
     }
 

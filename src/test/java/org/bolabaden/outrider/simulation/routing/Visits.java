@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.HopModel;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -18,7 +19,6 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -89,7 +89,7 @@ final class Visits {
 
     /** Goes by the text, as Traefik does. {@link Router#rule} turns Outrider's patterns back into names. */
     private static boolean namesTheHost(Router router) {
-        return UnnamedHosts.in(router.ruleText()).contains(Image.HOST);
+        return HostHidingRuleRewriter.in(router.ruleText()).contains(Image.HOST);
     }
 
     private static List<Router> highest(List<Router> routers, Request request) {
@@ -151,7 +151,7 @@ final class Visits {
     }
 
     private Stream<Arrival> forward(Machine from, URI server, Request request) {
-        if (request.header(HopNames.HEADER).isPresent()) {
+        if (request.header(HopBackendNames.HEADER).isPresent()) {
             return byProxyHop(from, request);
         }
         if (server.getHost().equals("127.0.0.1")) {
@@ -167,12 +167,12 @@ final class Visits {
     /** HAProxy sends the request to the named pool while that has a server, and else to the named node. */
     private Stream<Arrival> byProxyHop(Machine from, Request request) {
         HopModel hop = from.inHaproxy().rendered().hop();
-        String[] named = request.header(HopNames.HEADER).orElseThrow().split("/", -1);
+        String[] named = request.header(HopBackendNames.HEADER).orElseThrow().split("/", -1);
         List<Machine> pool = reachable(from, hop.pools(), named[2].endsWith(":") ? named[2] + Image.HOST : named[2]);
         Request sent = request.sentFrom(request.source())
-                .with(HopNames.HEADER, "")
-                .with(Hops.FOR, Image.HOST)
-                .with(Hops.MARK, hop.mark());
+                .with(HopBackendNames.HEADER, "")
+                .with(HopHeaders.FOR, Image.HOST)
+                .with(HopHeaders.MARK, hop.mark());
         return (pool.isEmpty() ? reachable(from, hop.direct(), named[1]) : pool)
                 .stream().flatMap(to -> connect(from, to, sent));
     }

@@ -202,7 +202,7 @@ class AtomicFileTest {
     void whatIsPreparedAsideIsNotSeenInTheDirectoryBeforeItIsCommitted(@TempDir Path watched) throws IOException {
         Path file = watched.resolve("outrider.yaml");
         Files.createFile(watched.resolve(".outrider.yaml.outrider-1.new"));
-        DraftDirectory.makeBeside(file);
+        StagingDirectory.makeBeside(file);
 
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, new byte[] {'x'})) {
             assertThat(watched.toFile().list()).containsExactly(".outrider");
@@ -217,7 +217,7 @@ class AtomicFileTest {
     void theDirectoryForDraftsPassesOnTheProxysGroupAsItsParentDoes(@TempDir Path watched) throws IOException {
         Files.setAttribute(watched, "unix:mode", 02750);
 
-        DraftDirectory.makeBeside(watched.resolve("outrider.yaml"));
+        StagingDirectory.makeBeside(watched.resolve("outrider.yaml"));
 
         assertThat((Integer) Files.getAttribute(watched.resolve(".outrider"), "unix:mode") & 02755)
                 .isEqualTo(02755);

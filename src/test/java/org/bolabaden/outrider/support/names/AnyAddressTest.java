@@ -135,18 +135,19 @@ class AnyAddressTest {
 
     @Test
     void aBlockingSocketPassesDeadAddresses() throws IOException {
-        try (Socket socket =
-                SocketRace.connect(addresses(SILENT, REFUSING, "::1", LIVE), port, Deadline.after(PATIENCE))) {
+        try (Socket socket = BlockingHappyEyeballs.connect(
+                addresses(SILENT, REFUSING, "::1", LIVE), port, Deadline.after(PATIENCE))) {
             assertThat(socket.getInetAddress()).isEqualTo(InetAddress.ofLiteral(LIVE));
         }
     }
 
     @Test
     void aBlockingSocketTellsRefusalFromSilence() {
-        assertThatThrownBy(() -> SocketRace.connect(addresses(REFUSING, "127.0.0.4"), port, Deadline.after(PATIENCE)))
-                .isInstanceOf(ConnectException.class);
         assertThatThrownBy(() ->
-                        SocketRace.connect(addresses(REFUSING, SILENT), port, Deadline.after(Duration.ofMillis(200))))
+                        BlockingHappyEyeballs.connect(addresses(REFUSING, "127.0.0.4"), port, Deadline.after(PATIENCE)))
+                .isInstanceOf(ConnectException.class);
+        assertThatThrownBy(() -> BlockingHappyEyeballs.connect(
+                        addresses(REFUSING, SILENT), port, Deadline.after(Duration.ofMillis(200))))
                 .isInstanceOf(SocketTimeoutException.class);
     }
 
@@ -154,9 +155,9 @@ class AnyAddressTest {
     void theLastGoodAddressComesFirstAndThenTheFamiliesTakeTurns() {
         List<InetAddress> all = addresses("192.0.2.1", "192.0.2.2", "192.0.2.3", "2001:db8::1");
 
-        assertThat(AddressRace.order(all, Optional.empty()))
+        assertThat(HappyEyeballsConnector.order(all, Optional.empty()))
                 .isEqualTo(addresses("192.0.2.1", "2001:db8::1", "192.0.2.2", "192.0.2.3"));
-        assertThat(AddressRace.order(all, Optional.of(all.get(2))))
+        assertThat(HappyEyeballsConnector.order(all, Optional.of(all.get(2))))
                 .isEqualTo(addresses("192.0.2.3", "2001:db8::1", "192.0.2.1", "192.0.2.2"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /** Meters as the sidecar has them, read the way Prometheus does. */
 @SuppressWarnings("deprecation") // The registry that Quarkus uses.
 public final class ScrapedMeters {
-    private final SharedCollectors collectors = new SharedCollectors();
+    private final SharedPrometheusRegistry collectors = new SharedPrometheusRegistry();
     private final io.micrometer.prometheus.PrometheusMeterRegistry registry =
             new io.micrometer.prometheus.PrometheusMeterRegistry(key -> null, collectors, Clock.SYSTEM);
     private final SampledMeters sampled = new SampledMeters(registry);

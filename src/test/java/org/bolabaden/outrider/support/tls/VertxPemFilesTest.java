@@ -21,10 +21,10 @@ class VertxPemFilesTest {
         Vertx vertx = Vertx.vertx();
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             for (NetClientOptions options : List.of(
-                    new NetClientOptions().setTrustOptions(HostRoots.options(Optional.of(endless))),
+                    new NetClientOptions().setTrustOptions(SystemTrustManager.options(Optional.of(endless))),
                     new NetClientOptions()
-                            .setKeyCertOptions(
-                                    VertxPemFiles.credentials(new CheckTls.Credentials(endless, endless))))) {
+                            .setKeyCertOptions(VertxPemFiles.credentials(
+                                    new HealthCheckTlsSettings.Credentials(endless, endless))))) {
                 var connected = vertx.createNetClient(options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS"))
                         .connect(server.getLocalPort(), "127.0.0.1");
 

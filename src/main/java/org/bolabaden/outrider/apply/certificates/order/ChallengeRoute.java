@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderRouters;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
-import org.bolabaden.outrider.fleet.traefik.OrderRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -60,7 +60,7 @@ final class ChallengeRoute implements AutoCloseable {
                 routed = rendered;
                 writer.keep(
                         rendered,
-                        new OrderRouters(
+                        new AcmeOrderRouters(
                                 path,
                                 List.copyOf(thumbprintsByName.keySet()),
                                 forTraefik(at.get(), running),

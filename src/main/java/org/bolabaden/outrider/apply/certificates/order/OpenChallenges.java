@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** Lists the names whose HTTP-01 challenges this node answers now. */
 final class OpenChallenges {
@@ -39,7 +39,7 @@ final class OpenChallenges {
                 .anyMatch(OrderClaim::needsPort);
     }
 
-    private static Comparator<OrderReport> first(NameSet names) {
+    private static Comparator<OrderReport> first(CertificateDomains names) {
         return Comparator.comparing((OrderReport node) ->
                         node.claim().filter(OrderClaim::begun).isEmpty())
                 .thenComparing(node -> node.place(names));

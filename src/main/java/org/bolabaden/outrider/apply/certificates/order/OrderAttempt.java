@@ -7,14 +7,14 @@ import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeFailures;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeOrder;
-import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeAnswers;
-import org.bolabaden.outrider.apply.certificates.order.acme.HttpAnswers;
+import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalId;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * One attempt to get a certificate: it chooses the kind of challenge, asks the authority, and records the result.
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * <p>A wildcard is proven by DNS-01. A single name is proven by HTTP-01, unless its self-test or its last order failed and the provider of
  * {@code dns:} has its zone. After each refusal the other kind is tried.
  */
-record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates fleet, OrderEvents events) {
+record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertificates fleet, OrderEvents events) {
 
     /**
      * Places the order, and returns its validation, which has not started. Returns empty if the attempt has already failed.
@@ -30,33 +30,33 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
      * @param http the answers to HTTP-01; empty for a wildcard
      * @param texts the TXT records at the provider; empty without {@code dns:}
      */
-    Optional<Validation> begin(
-            Optional<HttpAnswers> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
+    Optional<ChallengeValidation> begin(
+            Optional<Http01Solver> http, Optional<ChallengeTxtRecords> texts, TxtPropagationWait propagation)
             throws InterruptedException {
         Optional<FailedOrder> refusal = desk.book().report().historyOf(names).refusal();
         boolean refusedByDns = refusal.filter(FailedOrder::isByDns).isPresent();
         boolean dnsFirst = http.map(answers ->
                         !refusedByDns && (refusal.isPresent() || !answers.test().passed()))
                 .orElse(true);
-        List<ChallengeAnswers> kinds = new ArrayList<>();
+        List<ChallengeSolver> kinds = new ArrayList<>();
         if (dnsFirst && texts.isPresent()) {
             boolean missing = held().filter(
                             one -> !one.facts().isExpired(desk.watch().now()))
                     .isEmpty();
             int refusals = refusal.map(last -> refusedByDns ? last.count() : last.count() - 1)
                     .orElse(0);
-            DnsAnswers.Waiting waiting = new DnsAnswers.Waiting(propagation, missing && refusals <= 0, refusals);
-            kinds.add(new DnsAnswers(names, texts.get(), waiting, http.map(HttpAnswers::test)));
+            Dns01Solver.Waiting waiting = new Dns01Solver.Waiting(propagation, missing && refusals <= 0, refusals);
+            kinds.add(new Dns01Solver(names, texts.get(), waiting, http.map(Http01Solver::test)));
         }
         http.ifPresent(kinds::add);
         return tryInTurn(kinds);
     }
 
     /** Goes on to the next kind only after a failure that the authority has not counted. */
-    private Optional<Validation> tryInTurn(List<ChallengeAnswers> kinds) throws InterruptedException {
+    private Optional<ChallengeValidation> tryInTurn(List<ChallengeSolver> kinds) throws InterruptedException {
         OrderException last = OrderException.local(
                 "'dns:' was removed from watcher.yaml during the certificate request", AcmeFailures.TRIED_AGAIN);
-        for (ChallengeAnswers kind : kinds) {
+        for (ChallengeSolver kind : kinds) {
             try {
                 return Optional.of(place(kind));
             } catch (OrderException failure) {
@@ -70,14 +70,14 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
         return Optional.empty();
     }
 
-    private Validation place(ChallengeAnswers answers) throws OrderException, InterruptedException {
+    private ChallengeValidation place(ChallengeSolver answers) throws OrderException, InterruptedException {
         boolean placed = false;
         try {
             answers.prepare();
             desk.book().placing(names, desk.watch().now());
             AcmeOrder order = desk.authority().order(names, answers, replaced());
             placed = true;
-            return new Validation(order, answers);
+            return new ChallengeValidation(order, answers);
         } finally {
             if (!placed) {
                 answers.close();
@@ -86,8 +86,8 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
     }
 
     /** Has the certificate issued if the validation has passed, and records the result. */
-    void finish(Validation ended) throws InterruptedException {
-        try (ChallengeAnswers answers = ended.answers()) {
+    void finish(ChallengeValidation ended) throws InterruptedException {
+        try (ChallengeSolver answers = ended.answers()) {
             try {
                 issue(ended);
             } catch (OrderException failure) {
@@ -96,7 +96,7 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
         }
     }
 
-    private static OrderException explained(OrderException failure, ChallengeAnswers answers)
+    private static OrderException explained(OrderException failure, ChallengeSolver answers)
             throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -112,7 +112,7 @@ record OrderAttempt(NameSet names, OrderCoordinator desk, FleetCertificates flee
         }
     }
 
-    private void issue(Validation ended) throws OrderException, InterruptedException {
+    private void issue(ChallengeValidation ended) throws OrderException, InterruptedException {
         AcmeOrder order = ended.validated();
         Optional<KeyedCertificate> before = held();
         desk.book().asking(names);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /**
  * A node's announcement to its peers that it is ordering some certificates now. It is not a lock: it expires by itself,
@@ -22,7 +22,7 @@ record OrderClaim(
         Instant since,
         boolean begun,
         List<RequiredCertificate> sets,
-        Map<NameSet, String> findings,
+        Map<CertificateDomains, String> findings,
         boolean needsPort) {
     /** How long the other nodes wait for a node that orders. */
     static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -40,18 +40,18 @@ record OrderClaim(
         return new OrderClaim(since, true, sets, findings, needsPort);
     }
 
-    OrderClaim with(Map<NameSet, String> found, boolean port) {
+    OrderClaim with(Map<CertificateDomains, String> found, boolean port) {
         return new OrderClaim(since, begun, sets, found, port);
     }
 
     /** Returns this announcement of orders with only the matching certificates, or empty if none is left. */
-    Optional<OrderClaim> keeping(Predicate<NameSet> kept) {
+    Optional<OrderClaim> keeping(Predicate<CertificateDomains> kept) {
         List<RequiredCertificate> left =
                 sets.stream().filter(set -> kept.test(set.names())).toList();
         return left.isEmpty() ? Optional.empty() : Optional.of(new OrderClaim(since, begun, left, findings, needsPort));
     }
 
-    boolean has(NameSet names) {
+    boolean has(CertificateDomains names) {
         return sets.stream().anyMatch(set -> set.names().equals(names));
     }
 }

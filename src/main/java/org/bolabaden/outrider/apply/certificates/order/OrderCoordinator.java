@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
-import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityWatch;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
+import org.bolabaden.outrider.apply.certificates.order.acme.RenewalInfoPoller;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -30,7 +30,7 @@ final class OrderCoordinator {
     private static final Duration BETWEEN_ACCOUNTS = Duration.ofDays(1);
 
     private final CertificateSettings settings;
-    private final AuthorityWatch watch;
+    private final RenewalInfoPoller watch;
     private final OrderPlanner book;
     private final OrderFiles files;
     private final FleetCertificates fleet;
@@ -39,7 +39,7 @@ final class OrderCoordinator {
     private Map<String, Optional<OrderReport>> parsed = Map.of();
     private String published = "";
     // Only the ordering thread uses the next two fields.
-    private AcmeAuthority authority;
+    private AcmeClient authority;
     private Deadline nextAccount = Deadline.now();
 
     /** Reads the state that an earlier process saved. The settings must have an email address. */
@@ -56,13 +56,13 @@ final class OrderCoordinator {
         this.fleet = fleet;
         this.proofs = proofs;
         this.wanted = wanted;
-        this.authority = new AcmeAuthority(
+        this.authority = new AcmeClient(
                 settings.directory(),
                 settings.caFile(),
                 settings.email().orElseThrow(),
                 files.account(),
                 settings.externalAccount());
-        this.watch = new AuthorityWatch(authority, clock);
+        this.watch = new RenewalInfoPoller(authority, clock);
         this.book = new OrderPlanner(files.read(
                 OrderReport.empty(node, settings.directory().toString(), OrderKeys.thumbprint(authority.account()))));
     }
@@ -71,7 +71,7 @@ final class OrderCoordinator {
         return settings.equals(other);
     }
 
-    AcmeAuthority authority() {
+    AcmeClient authority() {
         return authority;
     }
 
@@ -81,7 +81,7 @@ final class OrderCoordinator {
             return false;
         }
         nextAccount = Deadline.after(BETWEEN_ACCOUNTS);
-        authority = new AcmeAuthority(
+        authority = new AcmeClient(
                 authority.directory(), authority.caFile(), authority.email(), files.newAccount(), authority.external());
         book.useAccount(OrderKeys.thumbprint(authority.account()));
         return true;
@@ -91,7 +91,7 @@ final class OrderCoordinator {
         return files;
     }
 
-    AuthorityWatch watch() {
+    RenewalInfoPoller watch() {
         return watch;
     }
 

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeAnswers;
+import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -18,13 +18,13 @@ import org.bolabaden.outrider.support.observe.EventSink;
 final class OrderEvents {
     private final EventSink events;
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
-    private final Map<NameSet, String> told = new ConcurrentHashMap<>();
+    private final Map<CertificateDomains, String> told = new ConcurrentHashMap<>();
 
     OrderEvents(EventSink events) {
         this.events = events;
     }
 
-    void issued(CertificateFacts certificate, ChallengeAnswers by, Duration took) {
+    void issued(CertificateFacts certificate, ChallengeSolver by, Duration took) {
         counts.merge("issued", 1L, Long::sum);
         events.emit(Event.info("certificate_ordered")
                 .reason(certificate.names() + ": validated by " + by.type() + ", valid until " + certificate.notAfter())
@@ -37,7 +37,7 @@ final class OrderEvents {
     }
 
     /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */
-    void failed(NameSet names, OrderException failure) {
+    void failed(CertificateDomains names, OrderException failure) {
         boolean local = failure.kind() == OrderException.Kind.LOCAL;
         counts.merge(local ? "failed" : "refused", 1L, Long::sum);
         if (!failure.reason().equals(told.put(names, failure.reason())) || !local) {
@@ -50,7 +50,7 @@ final class OrderEvents {
      * Emits {@code certificate_order_recovered} once none of the orders that were reported as failed is among the given
      * ones, which still fail.
      */
-    void failing(Set<NameSet> sets) {
+    void failing(Set<CertificateDomains> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered")
                     .reason("this node has no failed certificate requests left"));

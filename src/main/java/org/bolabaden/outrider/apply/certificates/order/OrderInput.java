@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * What a node knows when it decides which certificates to order, besides its own {@link OrderReport}.
@@ -23,12 +23,12 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  */
 public record OrderInput(
         List<RequiredCertificate> wanted,
-        Map<NameSet, CertificateFacts> held,
+        Map<CertificateDomains, CertificateFacts> held,
         List<CertificateFacts> heldByPeers,
         List<OrderReport> peers,
         Map<String, RenewalWindow> windows) {
 
-    Optional<CertificateFacts> heldFor(NameSet names) {
+    Optional<CertificateFacts> heldFor(CertificateDomains names) {
         return Optional.ofNullable(held.get(names));
     }
 
@@ -38,12 +38,12 @@ public record OrderInput(
      *
      * @param failing tells whether DNS-01 has failed for a wildcard, so that its names need certificates of their own
      */
-    public List<RequiredCertificate> needed(Predicate<NameSet> failing, Instant now) {
-        List<NameSet> wildcards = wanted.stream()
+    public List<RequiredCertificate> needed(Predicate<CertificateDomains> failing, Instant now) {
+        List<CertificateDomains> wildcards = wanted.stream()
                 .filter(set -> set.byDns() && set.canBeProven() && !failing.test(set.names()))
                 .map(RequiredCertificate::names)
                 .toList();
-        List<NameSet> others = Stream.concat(held.values().stream(), heldByPeers.stream())
+        List<CertificateDomains> others = Stream.concat(held.values().stream(), heldByPeers.stream())
                 .filter(one -> CertificateRanking.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
                 .map(CertificateFacts::names)
                 .distinct()
@@ -64,7 +64,7 @@ public record OrderInput(
      * Returns whether this node can skip the certificate for a single host name, because a peer with {@code dns:}
      * orders a wildcard that covers it.
      */
-    private boolean isLeftToAPeer(NameSet single) {
+    private boolean isLeftToAPeer(CertificateDomains single) {
         String name = single.names().getFirst();
         return peers.stream()
                 .anyMatch(peer -> peer.able().stream()
@@ -82,7 +82,7 @@ public record OrderInput(
     }
 
     /** Returns true if a peer has a certificate that this node is about to fetch. */
-    boolean peerHasBetter(NameSet names, Instant now) {
+    boolean peerHasBetter(CertificateDomains names, Instant now) {
         return heldByPeers.stream()
                 .filter(one -> one.names().equals(names) && !one.isExpired(now))
                 .anyMatch(one -> heldFor(names)

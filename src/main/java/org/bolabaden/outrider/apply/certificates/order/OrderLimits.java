@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * How long the whole fleet has to wait with an order, so that it hits no rate limit of the authority.
@@ -54,7 +54,7 @@ final class OrderLimits {
      * @param held the certificate that would be renewed
      */
     static EarliestOrderTime earliest(
-            NameSet names, OrderReport own, Optional<CertificateFacts> held, Occasion occasion) {
+            CertificateDomains names, OrderReport own, Optional<CertificateFacts> held, Occasion occasion) {
         boolean forced = occasion == Occasion.FORCED;
         // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
         // names.
@@ -143,7 +143,7 @@ final class OrderLimits {
     }
 
     private static Optional<EarliestOrderTime> newNames(
-            OrderReport own, Predicate<NameSet> counted, int most, String whose, String remedy) {
+            OrderReport own, Predicate<CertificateDomains> counted, int most, String whose, String remedy) {
         return own.history().entrySet().stream()
                 .filter(entry -> entry.getValue().first().isPresent() && counted.test(entry.getKey()))
                 .flatMap(entry -> entry.getValue().first().stream())
@@ -156,7 +156,7 @@ final class OrderLimits {
 
     // Returns the last two labels. Without the public suffix list, all of co.uk counts as one domain, which errs on the
     // safe side.
-    private static String domain(NameSet set) {
+    private static String domain(CertificateDomains set) {
         String name = set.names().getFirst();
         return name.substring(name.lastIndexOf('.', name.lastIndexOf('.') - 1) + 1);
     }

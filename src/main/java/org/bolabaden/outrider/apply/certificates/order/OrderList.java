@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
 record OrderList(OrderReport own, OrderInput input, Instant now) {
@@ -31,7 +31,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
     }
 
     /** Returns the sets that this node needs and whose last order failed. */
-    static Set<NameSet> failing(OrderPlanner book, Instant now) {
+    static Set<CertificateDomains> failing(OrderPlanner book, Instant now) {
         OrderList list = new OrderList(book.report(), book.input(), now);
         return list.own().able().stream()
                 .filter(names -> list.lastFailure(names).isPresent())
@@ -39,7 +39,7 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
     }
 
     private Order ofThisNode(RequiredCertificate set, Optional<EarliestOrderTime> turn) {
-        NameSet names = set.names();
+        CertificateDomains names = set.names();
         if (turn.isEmpty()) {
             return new Order(
                     names,
@@ -71,11 +71,11 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
 
     /** A peer's wildcard is left out, because only that peer knows whether a name needs it. */
     private Stream<Order> ofPeers() {
-        Set<NameSet> listed =
+        Set<CertificateDomains> listed =
                 input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
         List<Order> orders = new ArrayList<>();
         for (OrderReport peer : input.peers()) {
-            for (NameSet names : new TreeSet<>(peer.able())) {
+            for (CertificateDomains names : new TreeSet<>(peer.able())) {
                 Optional<Failure> failure = lastFailure(names);
                 if (!RequiredCertificate.hasWildcard(names)
                         && (failure.isPresent() || input.heldFor(names).isEmpty())
@@ -87,14 +87,14 @@ record OrderList(OrderReport own, OrderInput input, Instant now) {
         return orders.stream();
     }
 
-    private String stateAt(OrderReport peer, NameSet names) {
+    private String stateAt(OrderReport peer, CertificateDomains names) {
 
         EarliestOrderTime limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
         return peer.activity(names, now)
                 .orElse(peer.node() + " requests it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }
 
-    private Optional<Failure> lastFailure(NameSet names) {
+    private Optional<Failure> lastFailure(CertificateDomains names) {
         return Stream.concat(
                         own.historyOf(names).refusal().stream(),
                         Stream.concat(Stream.of(own), input.peers().stream())

@@ -14,13 +14,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderLimits.Occasion;
-import org.bolabaden.outrider.apply.certificates.order.acme.AcmeAuthority;
+import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /**
  * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
@@ -40,23 +40,23 @@ final class OrderPlanner {
     private static final int MAX_ASKED = 5;
     // An order must start within this time after it was announced to the peers, so that it ends before they stop
     // waiting.
-    private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeAuthority.LONGEST_ORDER);
+    private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeClient.LONGEST_ORDER);
     // Orders are paced, because Let's Encrypt allows an account 300 in three hours.
     private static final Duration PER_ORDER = Duration.ofSeconds(40);
     private static final int BURST = 200;
     // Retries get only a part of the burst, so that many failing names hold up no new one.
     private static final int BURST_OF_RETRIES = 100;
 
-    private final OrderMemory memory;
-    private final Map<NameSet, Instant> noticed = new HashMap<>();
-    private final Set<NameSet> forced = new HashSet<>();
-    private final Set<NameSet> underWay = new HashSet<>();
+    private final OrderHistory memory;
+    private final Map<CertificateDomains, Instant> noticed = new HashMap<>();
+    private final Set<CertificateDomains> forced = new HashSet<>();
+    private final Set<CertificateDomains> underWay = new HashSet<>();
     private final RetestSchedule retests = new RetestSchedule();
     private OrderReport identity;
     private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<RequiredCertificate> needed = List.of();
     private Optional<OrderClaim> claim = Optional.empty();
-    private Optional<NameSet> asking = Optional.empty();
+    private Optional<CertificateDomains> asking = Optional.empty();
     private int askedSinceClaim;
     private Instant ordersPaidAt = Instant.EPOCH;
 
@@ -66,7 +66,7 @@ final class OrderPlanner {
      */
     OrderPlanner(OrderReport saved) {
         identity = saved;
-        memory = new OrderMemory(saved.node(), saved.history());
+        memory = new OrderHistory(saved.node(), saved.history());
         saved.claim()
                 .ifPresent(last -> last.sets().stream()
                         .limit(1)
@@ -75,14 +75,14 @@ final class OrderPlanner {
 
     /** Updates which certificates are needed and due, from those held, the wanted names and the peers' reports. */
     synchronized void see(OrderInput latest, Instant now) {
-        Map<NameSet, CertificateFacts> before = input.held();
+        Map<CertificateDomains, CertificateFacts> before = input.held();
         input = latest;
         latest.peers().stream()
                 .filter(peer -> peer.authority().equals(identity.authority()))
                 .forEach(peer -> memory.hear(peer.history(), now));
         needed = latest.needed(memory::failsByDns, now);
-        Set<NameSet> names = able(needed.stream());
-        Set<NameSet> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
+        Set<CertificateDomains> names = able(needed.stream());
+        Set<CertificateDomains> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
         forced.retainAll(names);
         noticed.keySet().retainAll(due);
         retests.keepOnly(due);
@@ -90,7 +90,7 @@ final class OrderPlanner {
         due.forEach(set -> noticed.merge(set, now, Times::least));
     }
 
-    private boolean isMended(NameSet names, Map<NameSet, CertificateFacts> before) {
+    private boolean isMended(CertificateDomains names, Map<CertificateDomains, CertificateFacts> before) {
         return input.heldFor(names)
                 .filter(held -> !held.equals(before.get(names)))
                 .isPresent();
@@ -119,7 +119,7 @@ final class OrderPlanner {
                 asking.flatMap(names -> claim.flatMap(held -> held.keeping(names::equals))), memory.history());
     }
 
-    private static Set<NameSet> able(Stream<RequiredCertificate> sets) {
+    private static Set<CertificateDomains> able(Stream<RequiredCertificate> sets) {
         return sets.filter(RequiredCertificate::canBeProven)
                 .map(RequiredCertificate::names)
                 .collect(Collectors.toSet());
@@ -143,7 +143,7 @@ final class OrderPlanner {
         return turns;
     }
 
-    private EarliestOrderTime turn(NameSet names, OrderReport own, Instant now) {
+    private EarliestOrderTime turn(CertificateDomains names, OrderReport own, Instant now) {
         OrderQueue queue = new OrderQueue(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
@@ -154,15 +154,15 @@ final class OrderPlanner {
                 pace(names), "this node has reached the CA's three-hour rate limit, and retries later"));
     }
 
-    private Instant pace(NameSet names) {
+    private Instant pace(CertificateDomains names) {
         return ordersPaidAt.minus(PER_ORDER.multipliedBy(isRetry(names) ? BURST_OF_RETRIES : BURST));
     }
 
-    private boolean isRetry(NameSet names) {
+    private boolean isRetry(CertificateDomains names) {
         return memory.refusal(names).isPresent() && !forced.contains(names);
     }
 
-    private Instant dueAt(NameSet names) {
+    private Instant dueAt(CertificateDomains names) {
         return input.heldFor(names)
                 .map(held ->
                         RenewalTime.of(held, Optional.ofNullable(input.windows().get(held.fingerprint()))))
@@ -185,7 +185,7 @@ final class OrderPlanner {
     }
 
     /** Returns the refusal of a due certificate whose self-test failed at this node. Another node may see DNS and the nodes otherwise. */
-    private Optional<FailedOrder> retested(NameSet names) {
+    private Optional<FailedOrder> retested(CertificateDomains names) {
         return noticed.containsKey(names)
                 ? memory.refusal(names)
                         .filter(refusal -> refusal.node().equals(identity.node())
@@ -194,15 +194,15 @@ final class OrderPlanner {
     }
 
     /** Returns what the failed self-tests of this node's refused orders saw. */
-    synchronized Map<NameSet, SelfTestResult.Digest> failedTests() {
-        Map<NameSet, SelfTestResult.Digest> tests = new HashMap<>();
+    synchronized Map<CertificateDomains, SelfTestResult.Digest> failedTests() {
+        Map<CertificateDomains, SelfTestResult.Digest> tests = new HashMap<>();
         noticed.keySet()
                 .forEach(names -> retested(names).flatMap(FailedOrder::test).ifPresent(seen -> tests.put(names, seen)));
         return tests;
     }
 
     /** Has the self-test of a refused name repeated soon, because its addresses in DNS have changed. */
-    synchronized void moved(NameSet names) {
+    synchronized void moved(CertificateDomains names) {
         retested(names).ifPresent(refusal -> retests.hasten(names, refusal));
     }
 
@@ -218,8 +218,8 @@ final class OrderPlanner {
     }
 
     /** Makes this node order the matching certificates once, even if they are not due, and returns their names. */
-    synchronized List<NameSet> force(Predicate<NameSet> meant) {
-        List<NameSet> sets =
+    synchronized List<CertificateDomains> force(Predicate<CertificateDomains> meant) {
+        List<CertificateDomains> sets =
                 able(needed.stream()).stream().filter(meant).sorted().toList();
         forced.addAll(sets);
         return sets;
@@ -237,7 +237,7 @@ final class OrderPlanner {
     }
 
     /** Returns the certificates whose orders are placed and have not ended. */
-    synchronized Set<NameSet> underWay() {
+    synchronized Set<CertificateDomains> underWay() {
         return Set.copyOf(underWay);
     }
 
@@ -274,13 +274,13 @@ final class OrderPlanner {
     }
 
     /** Adds to the announcement what the self-tests have found, and whether a validation needs port 80. Returns true if that is news. */
-    synchronized boolean found(Map<NameSet, String> findings, boolean needsPort) {
+    synchronized boolean found(Map<CertificateDomains, String> findings, boolean needsPort) {
         Optional<OrderClaim> before = claim;
         claim = claim.map(held -> held.with(findings, needsPort));
         return !claim.equals(before);
     }
 
-    private boolean isStillOurs(NameSet names, OrderReport own, Instant now) {
+    private boolean isStillOurs(CertificateDomains names, OrderReport own, Instant now) {
         boolean byForce = forced.contains(names);
         Instant since = own.claim().map(OrderClaim::since).orElse(now);
         return (byForce || noticed.containsKey(names))
@@ -293,7 +293,7 @@ final class OrderPlanner {
                 && isAllowed(names, own, retested(names).isPresent(), now);
     }
 
-    private boolean isAllowed(NameSet names, OrderReport own, boolean changed, Instant now) {
+    private boolean isAllowed(CertificateDomains names, OrderReport own, boolean changed, Instant now) {
         Occasion unforced = changed ? Occasion.CHANGED : Occasion.DUE;
         return !OrderLimits.earliest(
                         names, own, input.heldFor(names), forced.contains(names) ? Occasion.FORCED : unforced)
@@ -305,7 +305,7 @@ final class OrderPlanner {
      * Takes the result of a self-test, and returns whether the authority is to be asked. It always is, unless the test was only repeated
      * and saw nothing new.
      */
-    synchronized boolean tested(NameSet names, SelfTestResult.Digest seen, Instant now) {
+    synchronized boolean tested(CertificateDomains names, SelfTestResult.Digest seen, Instant now) {
         Optional<FailedOrder> same =
                 retested(names).filter(refusal -> refusal.test().equals(Optional.of(seen)));
         if (same.isEmpty() || isAllowed(names, report(), false, now)) {
@@ -317,13 +317,13 @@ final class OrderPlanner {
     }
 
     /** Records that an order is about to be sent to the authority. */
-    synchronized void placing(NameSet names, Instant now) {
+    synchronized void placing(CertificateDomains names, Instant now) {
         underWay.add(names);
         ordersPaidAt = Times.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
     /** Records that the authority is about to be asked to issue the certificate. */
-    synchronized void asking(NameSet names) {
+    synchronized void asking(CertificateDomains names) {
         asking = Optional.of(names);
         askedSinceClaim++;
     }
@@ -335,7 +335,8 @@ final class OrderPlanner {
      * @param replaces whether the authority accepted the new certificate as its successor, which is exempt from rate
      *     limits inside the renewal window
      */
-    synchronized void issued(NameSet names, Optional<CertificateFacts> before, boolean replaces, Instant now) {
+    synchronized void issued(
+            CertificateDomains names, Optional<CertificateFacts> before, boolean replaces, Instant now) {
         boolean exempt = replaces
                 && before.map(old -> input.windows().get(old.fingerprint()))
                         .filter(window -> now.isAfter(window.start()) && now.isBefore(window.end()))
@@ -344,17 +345,17 @@ final class OrderPlanner {
         done(names);
     }
 
-    synchronized void failed(NameSet names, OrderException failure, Instant now) {
+    synchronized void failed(CertificateDomains names, OrderException failure, Instant now) {
         memory.failed(names, input.heldFor(names).isEmpty(), failure, now);
         done(names);
     }
 
-    private void done(NameSet names) {
+    private void done(CertificateDomains names) {
         forced.remove(names);
         withdraw(names);
     }
 
-    private void withdraw(NameSet names) {
+    private void withdraw(CertificateDomains names) {
         underWay.remove(names);
         asking = Optional.empty();
         claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));

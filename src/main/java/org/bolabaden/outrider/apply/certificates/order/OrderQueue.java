@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.support.time.Backoff;
 
 /**
@@ -26,12 +26,12 @@ final class OrderQueue {
     // expires.
     private static final int STEPS = 20;
 
-    private final NameSet names;
+    private final CertificateDomains names;
     private final OrderReport own;
     private final OrderInput input;
     private final Instant now;
 
-    OrderQueue(NameSet names, OrderReport own, OrderInput input, Instant now) {
+    OrderQueue(CertificateDomains names, OrderReport own, OrderInput input, Instant now) {
         this.names = names;
         this.own = own;
         this.input = input;

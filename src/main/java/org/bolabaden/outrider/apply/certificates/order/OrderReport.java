@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.support.files.Sha256;
 
 /**
@@ -26,10 +26,10 @@ public record OrderReport(
         NodeName node,
         String authority,
         String thumbprint,
-        Set<NameSet> able,
+        Set<CertificateDomains> able,
         Optional<OrderClaim> claim,
-        Map<NameSet, FailedOrder> stuck,
-        Map<NameSet, IssueHistory> history) {
+        Map<CertificateDomains, FailedOrder> stuck,
+        Map<CertificateDomains, IssueHistory> history) {
     public OrderReport {
         able = Set.copyOf(able);
         stuck = Map.copyOf(stuck);
@@ -41,7 +41,7 @@ public record OrderReport(
     }
 
     /** Returns this node's report with only the parts that must survive a restart. */
-    OrderReport remembering(Optional<OrderClaim> atWork, Map<NameSet, IssueHistory> known) {
+    OrderReport remembering(Optional<OrderClaim> atWork, Map<CertificateDomains, IssueHistory> known) {
         return new OrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 
@@ -49,12 +49,12 @@ public record OrderReport(
         return new OrderReport(node, authority, otherThumbprint, able, claim, stuck, history);
     }
 
-    IssueHistory historyOf(NameSet names) {
+    IssueHistory historyOf(CertificateDomains names) {
         return history.getOrDefault(names, IssueHistory.EMPTY);
     }
 
     /** Returns the sentence for an operator while this node orders the certificate. */
-    Optional<String> activity(NameSet names, Instant now) {
+    Optional<String> activity(CertificateDomains names, Instant now) {
         return claimOf(names, now)
                 .map(held -> node + " is requesting it"
                         + Optional.ofNullable(held.findings().get(names))
@@ -62,7 +62,7 @@ public record OrderReport(
                                 .orElse(""));
     }
 
-    Optional<OrderClaim> claimOf(NameSet names, Instant now) {
+    Optional<OrderClaim> claimOf(CertificateDomains names, Instant now) {
         return claim.filter(held -> held.has(names) && now.isBefore(held.end()));
     }
 
@@ -70,7 +70,7 @@ public record OrderReport(
      * Returns the hash by which nodes are sorted to decide which orders a certificate first. It differs for each
      * certificate, which spreads the orders over the nodes.
      */
-    String place(NameSet names) {
+    String place(CertificateDomains names) {
         return HexFormat.of().formatHex(Sha256.digest().digest((names + " " + node).getBytes(StandardCharsets.UTF_8)));
     }
 }

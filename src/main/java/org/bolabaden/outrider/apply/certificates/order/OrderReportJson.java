@@ -17,7 +17,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -63,7 +63,7 @@ record OrderReportJson(
         }
 
         OrderClaim toClaim() {
-            Map<NameSet, String> findings = new HashMap<>();
+            Map<CertificateDomains, String> findings = new HashMap<>();
             sets.stream()
                     .limit(MAX_CLAIMED)
                     .forEach(one -> one.finding()
@@ -205,8 +205,8 @@ record OrderReportJson(
                 bySet(history, History::toHistory));
     }
 
-    private static <J, T> Map<NameSet, T> bySet(Map<String, J> from, Function<J, T> meaning) {
-        Map<NameSet, T> all = new HashMap<>();
+    private static <J, T> Map<CertificateDomains, T> bySet(Map<String, J> from, Function<J, T> meaning) {
+        Map<CertificateDomains, T> all = new HashMap<>();
         from.forEach((names, value) -> all.put(set(names), meaning.apply(value)));
         return all;
     }
@@ -215,11 +215,11 @@ record OrderReportJson(
         return Instant.ofEpochSecond(Math.clamp(seconds, 0, LAST_SECOND));
     }
 
-    private static String text(NameSet set) {
+    private static String text(CertificateDomains set) {
         return String.join(",", set.names());
     }
 
-    private static NameSet set(String text) {
-        return NameSet.of(text.split(",", -1));
+    private static CertificateDomains set(String text) {
+        return CertificateDomains.of(text.split(",", -1));
     }
 }

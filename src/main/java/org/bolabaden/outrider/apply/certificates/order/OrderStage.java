@@ -20,8 +20,8 @@ import org.bolabaden.outrider.apply.certificates.order.wanted.ServedNames;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.Worker;
 
@@ -49,7 +49,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final AccountProofs proofs;
     private final Supplier<PlannedRouting> routing;
     private final Supplier<Optional<TraefikConfig>> traefik;
-    private final LastResult<List<RequiredCertificate>> wanted = new LastResult<>();
+    private final MemoizedResult<List<RequiredCertificate>> wanted = new MemoizedResult<>();
     private final AuthorityClock clock;
     private final OrderFiles files;
     private final OrderEvents outcomes;
@@ -61,7 +61,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private volatile Optional<OrderCoordinator> desk = Optional.empty();
     private volatile boolean working;
     // Only the ordering thread sets this field.
-    private volatile Optional<OrderRounds> rounds = Optional.empty();
+    private volatile Optional<OrderRunner> rounds = Optional.empty();
 
     /**
      * Creates the stage without ordering anything.
@@ -156,11 +156,11 @@ public final class OrderStage implements Stage, CertificateOrderer {
             desk = settings.map(other -> new OrderCoordinator(
                     now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
             clock.set(Optional.empty());
-            rounds.ifPresent(OrderRounds::dropAll);
+            rounds.ifPresent(OrderRunner::dropAll);
             follower.wake();
         }
         if (rounds.isEmpty()) {
-            rounds = Optional.of(new OrderRounds(fleet, challengeTypes.get(), outcomes, follower::wake, orderer::wake));
+            rounds = Optional.of(new OrderRunner(fleet, challengeTypes.get(), outcomes, follower::wake, orderer::wake));
         }
         Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings(), path(now)) : AT_REST;
         outcomes.failing(
@@ -212,13 +212,13 @@ public final class OrderStage implements Stage, CertificateOrderer {
         return desk.map(open -> OrderList.of(open.book(), open.watch().now())).orElse(List.of());
     }
 
-    private Stream<NameSet> failing() {
+    private Stream<CertificateDomains> failing() {
         return orders().stream().filter(order -> order.failure().isPresent()).map(Order::names);
     }
 
     @Override
-    public List<NameSet> renew(Optional<String> name) {
-        List<NameSet> sets = desk.map(
+    public List<CertificateDomains> renew(Optional<String> name) {
+        List<CertificateDomains> sets = desk.map(
                         open -> open.book().force(set -> name.map(set::covers).orElse(true)))
                 .orElse(List.of());
         changed();
@@ -245,7 +245,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     @Override
     public void close() {
         orderer.close();
-        rounds.ifPresent(OrderRounds::cancelAll);
+        rounds.ifPresent(OrderRunner::cancelAll);
         follower.stop(CLOSING);
         follower.close();
         challengeRoute.close();

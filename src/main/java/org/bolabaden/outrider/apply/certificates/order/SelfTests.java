@@ -11,13 +11,13 @@ import org.bolabaden.outrider.apply.certificates.order.acme.SelfTest;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */
 final class SelfTests {
     private final TokenFetcher fetcher;
     private final Runnable ended;
-    private final Map<NameSet, SelfTest> tests = new ConcurrentHashMap<>();
+    private final Map<CertificateDomains, SelfTest> tests = new ConcurrentHashMap<>();
 
     /**
      * Starts no test yet.
@@ -31,14 +31,14 @@ final class SelfTests {
 
     /** Starts the missing tests of these certificates, and drops all others. */
     void follow(List<RequiredCertificate> claimed, OrderReport own) {
-        Set<NameSet> wanted = claimed.stream()
+        Set<CertificateDomains> wanted = claimed.stream()
                 .filter(set -> !set.byDns())
                 .map(RequiredCertificate::names)
                 .collect(Collectors.toSet());
         Set.copyOf(tests.keySet()).stream()
                 .filter(names -> !wanted.contains(names))
                 .forEach(this::drop);
-        for (NameSet names : wanted) {
+        for (CertificateDomains names : wanted) {
             if (!tests.containsKey(names)) {
                 boolean retry = own.historyOf(names).refusal().isPresent();
                 SelfTest test = new SelfTest(fetcher, names.names().getFirst(), own.thumbprint(), retry);
@@ -54,19 +54,19 @@ final class SelfTests {
     }
 
     /** Returns the result of the test, or empty while it runs. */
-    Optional<SelfTestResult> result(NameSet names) {
+    Optional<SelfTestResult> result(CertificateDomains names) {
         return Optional.ofNullable(tests.get(names)).flatMap(SelfTest::result);
     }
 
     /** Returns what the tests have found wrong so far. */
-    Map<NameSet, String> findings() {
-        Map<NameSet, String> findings = new HashMap<>();
+    Map<CertificateDomains, String> findings() {
+        Map<CertificateDomains, String> findings = new HashMap<>();
         tests.forEach((names, test) -> test.finding().ifPresent(found -> findings.put(names, found)));
         return findings;
     }
 
     /** Ends the test and forgets its result. */
-    void drop(NameSet names) {
+    void drop(CertificateDomains names) {
         Optional.ofNullable(tests.remove(names)).ifPresent(SelfTest::cancel);
     }
 

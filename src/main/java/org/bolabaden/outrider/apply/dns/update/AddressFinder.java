@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.bolabaden.outrider.apply.dns.AddressVote;
 import org.bolabaden.outrider.apply.dns.DesiredRecord;
 import org.bolabaden.outrider.apply.dns.PublicAddress;
+import org.bolabaden.outrider.apply.dns.PublicIpVote;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.HttpCaller;
@@ -88,7 +88,7 @@ record AddressFinder(HttpCaller web) {
             }
         }
         return type -> known(
-                AddressVote.of(answers, type, source.agree()),
+                PublicIpVote.of(answers, type, source.agree()),
                 "fewer than " + source.agree() + " IP echo services agree on an address for " + type + ": "
                         + String.join(", ", said));
     }

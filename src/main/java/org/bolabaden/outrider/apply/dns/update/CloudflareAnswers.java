@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /** Interprets the responses of Cloudflare's API. */
 final class CloudflareAnswers {
@@ -67,7 +67,7 @@ final class CloudflareAnswers {
         answer.path("errors").forEach(error -> codes.add(error.path("code").asInt()));
         // Remove the token before the text is shortened, or part of it could remain at the cut.
         String message = PrintableText.line(
-                ProgramOutput.ofAny()
+                ProgramOutputRedactor.ofAny()
                         .shown(secrets.without("Cloudflare: HTTP " + reply.status() + errorText(answer, reply.body()))),
                 LONGEST_TOLD);
         if (reply.status() == TOO_MANY) {

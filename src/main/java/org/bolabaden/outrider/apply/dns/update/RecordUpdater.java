@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * when this node is drained or undrained, its proxies die or recover, or a peer has been dead for long enough. After a
  * failure it retries without end, with growing pauses.
  */
-final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
+final class RecordUpdater implements ZoneReconciler.Witness, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration UNTIL_OTHERS_DECIDE = Duration.ofSeconds(2);
     private static final Duration UNTIL_CERTIFICATES_ARE_KNOWN = Duration.ofMillis(100);
@@ -46,7 +46,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private static final double SPREAD = 0.1;
 
     private final DnsSettings settings;
-    private final PublicRecords.Seams seams;
+    private final DnsRecordsStage.Seams seams;
     private final Tools tools;
     private final DnsEvents reports;
     private final Worker worker;
@@ -65,14 +65,14 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
             DuplicateNodeNames namesakes,
             AddressFinder finder,
             Optional<ProxyHealthCheck> edge,
-            UnservedRecords unserved,
-            Supplier<PublicRecords.Belonging> belonging,
+            RecordsLackingCertificate unserved,
+            Supplier<DnsRecordsStage.Belonging> belonging,
             EventSink events,
             InstantSource clock,
             DnsCounts counts) {}
 
     /** Creates the updater and starts its thread. */
-    RecordUpdater(DnsSettings settings, PublicRecords.Seams seams, Tools tools) {
+    RecordUpdater(DnsSettings settings, DnsRecordsStage.Seams seams, Tools tools) {
         this.settings = settings;
         this.seams = seams;
         this.tools = tools;
@@ -110,7 +110,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
 
     /** Returns the names for which this node is to have no record, each with the reason. */
     private Map<String, String> unpublished() {
-        return tools.belonging().get() == PublicRecords.Belonging.REMOVED
+        return tools.belonging().get() == DnsRecordsStage.Belonging.REMOVED
                 ? settings.names().stream()
                         .collect(Collectors.toMap(
                                 name -> name, _ -> "this node was removed from the fleet", (one, _) -> one))
@@ -120,7 +120,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     /** Updates the zone when the interval is over, or sooner if the facts have changed. */
     private Duration turn() throws InterruptedException {
         if (tools.unserved().among(settings.names()).isEmpty()
-                || tools.belonging().get() == PublicRecords.Belonging.UNKNOWN) {
+                || tools.belonging().get() == DnsRecordsStage.Belonging.UNKNOWN) {
             return UNTIL_CERTIFICATES_ARE_KNOWN;
         }
         RecordInput now = currentInput();
@@ -159,7 +159,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private Duration updateZone() throws InterruptedException {
         findAddresses();
         try {
-            return settled(new ZoneUpdate(
+            return settled(new ZoneReconciler(
                             tools.zone(),
                             settings.names(),
                             () -> currentInput().wanted(seams.node(), settings, addresses),

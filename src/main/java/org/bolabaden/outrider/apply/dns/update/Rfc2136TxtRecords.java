@@ -14,12 +14,12 @@ final class Rfc2136TxtRecords implements TxtRecords {
     private static final int TTL = 10;
 
     private final DnsSettings.Rfc2136 settings;
-    private final NameServer server;
+    private final NameServerClient server;
     private final Map<String, String> zones = new HashMap<>();
 
     Rfc2136TxtRecords(DnsSettings.Rfc2136 settings) {
         this.settings = settings;
-        this.server = new NameServer(settings.server());
+        this.server = new NameServerClient(settings.server());
     }
 
     @Override
@@ -61,7 +61,7 @@ final class Rfc2136TxtRecords implements TxtRecords {
     @Override
     public void add(Text text) throws ZoneException {
         try {
-            UpdatedZone zone = open(text.name());
+            DynamicUpdateClient zone = open(text.name());
             new WildcardAliases(zone).add(text);
             // Require that the name is no CNAME. The server would otherwise ignore the record and still report success.
             if (!zone.update(
@@ -79,7 +79,7 @@ final class Rfc2136TxtRecords implements TxtRecords {
     @Override
     public void remove(Text text) throws ZoneException {
         try {
-            UpdatedZone zone = open(text.name());
+            DynamicUpdateClient zone = open(text.name());
             zone.update(
                     List.of(),
                     List.of(WireRecord.text(text.name(), text.value(), 0).removed()));
@@ -96,7 +96,7 @@ final class Rfc2136TxtRecords implements TxtRecords {
     @Override
     public List<String> nameServers(String name) {
         try {
-            UpdatedZone zone = open(name);
+            DynamicUpdateClient zone = open(name);
             List<String> all = new ArrayList<>();
             for (WireRecord record : zone.ask(zone.zone(), WireRecord.NS)) {
                 String host = record.text();
@@ -112,15 +112,15 @@ final class Rfc2136TxtRecords implements TxtRecords {
     }
 
     /** Resolves a name server inside the zone by asking the zone's own primary, which has the current address. */
-    private static String address(UpdatedZone zone, String host) throws IOException {
+    private static String address(DynamicUpdateClient zone, String host) throws IOException {
         List<WireRecord> found = zone.ask(host, WireRecord.A);
         return found.isEmpty()
                 ? host
                 : InetAddress.getByAddress(found.getFirst().data().array()).getHostAddress();
     }
 
-    private UpdatedZone open(String name) throws IOException, ZoneException {
-        return new UpdatedZone(server, zoneOf(name), key());
+    private DynamicUpdateClient open(String name) throws IOException, ZoneException {
+        return new DynamicUpdateClient(server, zoneOf(name), key());
     }
 
     private Optional<TsigKey> key() throws IOException {

@@ -34,7 +34,7 @@ final class Rfc2136Zone implements Zone {
 
     private final Rfc2136 settings;
     private final int markTtl;
-    private final NameServer server;
+    private final NameServerClient server;
     private final Set<String> aliases = new HashSet<>();
     private final Map<String, Sets> read = new HashMap<>();
 
@@ -51,7 +51,7 @@ final class Rfc2136Zone implements Zone {
     Rfc2136Zone(Rfc2136 settings, int markTtl) {
         this.settings = settings;
         this.markTtl = markTtl;
-        this.server = new NameServer(settings.server());
+        this.server = new NameServerClient(settings.server());
     }
 
     @Override
@@ -106,7 +106,7 @@ final class Rfc2136Zone implements Zone {
     private List<WireRecord> ask(String name, int type, Optional<TsigKey> key) throws IOException {
         WireMessage.Answer answer = server.query(name, type, key);
         if (answer.rcode() != 0 && answer.rcode() != NXDOMAIN) {
-            throw new IOException(NameServer.words(answer.rcode()));
+            throw new IOException(NameServerClient.words(answer.rcode()));
         }
 
         return answer.answers().stream()
@@ -135,7 +135,7 @@ final class Rfc2136Zone implements Zone {
         if (UNMET.contains(rcode)) {
             return List.of();
         }
-        throw new IOException(NameServer.words(rcode));
+        throw new IOException(NameServerClient.words(rcode));
     }
 
     private static ZoneRecord record(RecordKey key, WireRecord record, List<WireRecord> marks) throws IOException {
@@ -180,7 +180,7 @@ final class Rfc2136Zone implements Zone {
                         "name server " + settings.server() + ": another node changed the zone at the same time");
             }
             if (rcode != 0) {
-                throw new IOException(NameServer.words(rcode));
+                throw new IOException(NameServerClient.words(rcode));
             }
         } catch (IOException silent) {
             throw failure(silent);

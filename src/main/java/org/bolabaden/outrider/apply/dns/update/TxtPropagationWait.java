@@ -62,7 +62,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         boolean seen = false;
         for (String host : List.copyOf(hosts)) {
             try {
-                if (hasAll(new NameServer(new Endpoint(host, port)), texts)) {
+                if (hasAll(new NameServerClient(new Endpoint(host, port)), texts)) {
                     hosts.remove(host);
                     seen = true;
                 }
@@ -73,7 +73,7 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         return seen;
     }
 
-    private static boolean hasAll(NameServer server, List<TxtRecords.Text> texts) throws IOException {
+    private static boolean hasAll(NameServerClient server, List<TxtRecords.Text> texts) throws IOException {
         for (TxtRecords.Text text : texts) {
             if (!has(server, text)) {
                 return false;
@@ -82,11 +82,11 @@ public record TxtPropagationWait(int port, Duration longest, Duration blind, Lis
         return true;
     }
 
-    private static boolean has(NameServer server, TxtRecords.Text text) throws IOException {
+    private static boolean has(NameServerClient server, TxtRecords.Text text) throws IOException {
         WireMessage.Answer answer = server.query(text.name(), WireRecord.TXT, Optional.empty());
         // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
-        if (answer.rcode() != 0 && !NameServer.words(answer.rcode()).equals("NXDOMAIN")) {
-            throw new IOException(NameServer.words(answer.rcode()));
+        if (answer.rcode() != 0 && !NameServerClient.words(answer.rcode()).equals("NXDOMAIN")) {
+            throw new IOException(NameServerClient.words(answer.rcode()));
         }
         return answer.answers().stream()
                 .anyMatch(record ->

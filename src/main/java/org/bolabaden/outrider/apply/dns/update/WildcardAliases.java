@@ -14,7 +14,7 @@ import java.util.List;
  * <p>Several orders may need the same aliases. Each adds a mark with its own value, and the order that removes the last mark removes the
  * aliases in the same update.
  */
-record WildcardAliases(UpdatedZone zone) {
+record WildcardAliases(DynamicUpdateClient zone) {
     private static final String MARKS = "_outrider-order.";
     private static final String MARK = "outrider order=";
     private static final String TARGET = "outrider-wildcard.";

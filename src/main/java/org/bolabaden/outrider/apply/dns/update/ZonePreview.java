@@ -35,14 +35,14 @@ public final class ZonePreview {
             Map<String, String> environment,
             Vertx vertx)
             throws ZoneException, InterruptedException {
-        HttpCaller web = PublicRecords.caller(vertx);
+        HttpCaller web = DnsRecordsStage.caller(vertx);
         Zone zone = Zone.of(settings, environment, web);
         Map<RecordType, DesiredRecord> addresses = new AddressFinder(web).find(settings.address(), settings.types());
         Optional<String> edge = settings.withdrawal().edge().isPresent()
                 ? ProxyHealthCheck.fault(settings.withdrawal().edge().get(), deadEdge, ProxyHealthCheck.web(vertx))
                 : Optional.empty();
         RecordInput situation = new RecordInput(drained, edge, Map.of(), Set.of());
-        List<DnsStatus.OfSet> sets = ZoneUpdate.look(
+        List<DnsStatus.OfSet> sets = ZoneReconciler.look(
                 zone,
                 settings.names(),
                 situation.wanted(node, settings, addresses),

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.files.ConfigurationWords;
+import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
 import org.bolabaden.outrider.apply.haproxy.files.UserSections;
 
 /**
@@ -80,7 +80,7 @@ public record ProxySection(String kind, String name, int number, List<Line> line
      * no reader takes for a fixed value.
      */
     private static List<String> words(String written) {
-        return ConfigurationWords.of(ESCAPED.matcher(written)
+        return ConfigLineTokenizer.of(ESCAPED.matcher(written)
                 .replaceAll("\\$")
                 .replace("\\r", "\\\r")
                 .replace("\\n", "\\\n"));

@@ -59,9 +59,11 @@ public final class CheckAdvice {
     /** Returns the advice that lets our check see why HAProxy holds the server down; empty if no advice applies. */
     public static Optional<String> toSee(Service service, Check ours, ServerState server, Optional<ProxyStats> row) {
         boolean asks = !server.checkedWhereItServes()
-                || row.map(ProxyChecks::result).filter(ProxyChecks::asks).isPresent();
+                || row.map(HaproxyCheckInference::result)
+                        .filter(HaproxyCheckInference::asks)
+                        .isPresent();
         return asks
-                        && row.filter(ProxyChecks::passed).isEmpty()
+                        && row.filter(HaproxyCheckInference::passed).isEmpty()
                         && !ServerMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()

@@ -74,7 +74,7 @@ public final class ConfigurationFiles {
     }
 
     /** Finds what the user has written of the worker's configuration. */
-    public UserFiles ofUser(WorkerInfo asked) {
+    public UserHaproxyConfig ofUser(WorkerInfo asked) {
         Optional<List<Found>> others = Stream.of(
                         configured.map(List::of).orElse(List.of()), arguments.files(asked.pid()))
                 .filter(files -> !files.isEmpty())
@@ -96,7 +96,7 @@ public final class ConfigurationFiles {
                             .removeAll(
                                     ConfiguredServers.byBackend(rendered.text()).keySet()));
         }
-        return new UserFiles(everything, backends);
+        return new UserHaproxyConfig(everything, backends);
     }
 
     /** Reads each file but those that we write; empty if one cannot be read. */

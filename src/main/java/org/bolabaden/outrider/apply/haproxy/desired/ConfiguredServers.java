@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.haproxy.files.ConfigurationWords;
+import org.bolabaden.outrider.apply.haproxy.files.ConfigLineTokenizer;
 import org.bolabaden.outrider.apply.haproxy.files.UserSections;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerOptions;
 
@@ -51,7 +51,7 @@ public record ConfiguredServers(List<Line> servers, List<String> defaults, boole
         int conditions = 0;
         for (UserSections.Section section :
                 UserSections.split(AT_A_RELOAD.matcher(configuration).replaceAll("$1"))) {
-            List<String> head = ConfigurationWords.of(section.lines().getFirst());
+            List<String> head = ConfigLineTokenizer.of(section.lines().getFirst());
             String name = head.size() > 1 && !head.get(1).equals("from") ? head.get(1) : "";
             int from = head.indexOf("from");
             boolean isDefaults = section.word().equals("defaults");
@@ -81,7 +81,7 @@ public record ConfiguredServers(List<Line> servers, List<String> defaults, boole
         int depth = conditions;
         for (String line : lines) {
             depth += condition(line);
-            List<String> words = ConfigurationWords.of(line);
+            List<String> words = ConfigLineTokenizer.of(line);
             if (words.size() > 1 && words.getFirst().equals("use-server")) {
                 targets.add(words.get(1));
             }

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends.Found;
+import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeights.Found;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
@@ -139,8 +139,8 @@ public record DesiredState(List<Pool> pools) {
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
-            ProxyChecks checks,
-            UserFiles userFiles) {
+            HaproxyCheckInference checks,
+            UserHaproxyConfig userFiles) {
         Map<String, List<ServerState>> members = actual.byBackend();
         Translation translation = new Translation(
                 binding,
@@ -171,8 +171,8 @@ public record DesiredState(List<Pool> pools) {
             ActualState actual,
             Predicate<ServerRef> backups,
             Set<ServerRef> foreignWeights,
-            ProxyChecks checks,
-            UserFiles userFiles,
+            HaproxyCheckInference checks,
+            UserHaproxyConfig userFiles,
             Map<String, List<ServerRef>> surplus,
             Set<String> present,
             Map<String, List<ServerState>> members) {
@@ -184,7 +184,7 @@ public record DesiredState(List<Pool> pools) {
                             || service.service().turn().isPresent())
                     .flatMap(service -> Stream.ofNullable(
                                     binding.backends().get(service.service().name()))
-                            .filter(backend -> !HopNames.isOne(backend))
+                            .filter(backend -> !HopBackendNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
                                     localPool(service, DerivedBackends.local(backend)).stream())));
@@ -213,12 +213,12 @@ public record DesiredState(List<Pool> pools) {
             if (servers.isEmpty()
                     || !(followed
                             || ofUser
-                            || UserWrittenBackends.is(found.values(), asksMoreThanOurs(service, backend)))) {
+                            || UserBackendWeights.is(found.values(), asksMoreThanOurs(service, backend)))) {
                 return new Pool(servers, leftOver, service.exclusive(), followed);
             }
             List<ServerState> all = members.getOrDefault(backend, List.of());
             ProxyStats whole = actual.backendStats().get(backend);
-            UserWrittenBackends written = new UserWrittenBackends(
+            UserBackendWeights written = new UserBackendWeights(
                     List.copyOf(found.values()),
                     service.options().shared(),
                     whole == null ? "" : whole.algorithm(),
@@ -257,7 +257,7 @@ public record DesiredState(List<Pool> pools) {
         }
 
         /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
-        private Server asWritten(Server server, @Nullable Found found, UserWrittenBackends written, boolean exclusive) {
+        private Server asWritten(Server server, @Nullable Found found, UserBackendWeights written, boolean exclusive) {
             if (found == null) {
                 return server;
             }

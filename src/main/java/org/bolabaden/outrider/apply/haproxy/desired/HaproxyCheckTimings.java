@@ -14,16 +14,16 @@ import org.bolabaden.outrider.health.followed.HaproxyCheckTiming;
 
 /** Finds the {@link HaproxyCheckTiming} of a server. HAProxy's statistics have its {@code fall}, and only the file has its interval. Pure. */
 public final class HaproxyCheckTimings {
-    public static final HaproxyCheckTimings NONE = new HaproxyCheckTimings(UserFiles.NONE);
+    public static final HaproxyCheckTimings NONE = new HaproxyCheckTimings(UserHaproxyConfig.NONE);
 
     private static final int DEFAULT_FALL = 3;
 
     private final Map<String, Map<String, Written>> backends = new HashMap<>();
-    private final UserFiles files;
+    private final UserHaproxyConfig files;
 
     private record Written(Optional<Duration> interval, boolean fall) {}
 
-    public HaproxyCheckTimings(UserFiles files) {
+    public HaproxyCheckTimings(UserHaproxyConfig files) {
         this.files = files;
         files.backends().forEach((backend, section) -> {
             if (!section.conditional()) {
@@ -57,8 +57,8 @@ public final class HaproxyCheckTimings {
             return Optional.empty();
         }
         Written written = line(backends.getOrDefault(server.backend(), Map.of()), server.server());
-        boolean deliberate =
-                (written.fall() || row.fall() != DEFAULT_FALL) && ProxyChecks.asks(ProxyChecks.result(row));
+        boolean deliberate = (written.fall() || row.fall() != DEFAULT_FALL)
+                && HaproxyCheckInference.asks(HaproxyCheckInference.result(row));
         return Optional.of(new HaproxyCheckTiming(row.fall(), written.interval(), deliberate));
     }
 
@@ -70,7 +70,7 @@ public final class HaproxyCheckTimings {
                 : lines.getOrDefault(server.replaceFirst("[0-9]+$", ""), new Written(Optional.empty(), false));
     }
 
-    public UserFiles files() {
+    public UserHaproxyConfig files() {
         return files;
     }
 }

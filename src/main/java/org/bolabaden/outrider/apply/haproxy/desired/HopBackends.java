@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -34,7 +34,7 @@ final class HopBackends {
 
     /** Returns the names of the HAProxy backends that carry a service's PROXY hop, the one for HTTPS first. */
     static Stream<String> names(Service service) {
-        return pooled(service).map(variant -> HopNames.ofPool(service.name(), variant.scheme()));
+        return pooled(service).map(variant -> HopBackendNames.ofPool(service.name(), variant.scheme()));
     }
 
     /** Returns the pool's server for the node that owns the backend. */
@@ -48,7 +48,7 @@ final class HopBackends {
         for (Service service : services) {
             service.route().stream()
                     .flatMap(route -> route.variants().stream())
-                    .map(variant -> HopNames.ofShare(service.name(), variant.scheme()))
+                    .map(variant -> HopBackendNames.ofShare(service.name(), variant.scheme()))
                     .filter(present::contains)
                     .forEach(pool -> service.backends().forEach(copy -> copies.put(server(pool, copy), copy.id())));
         }
@@ -74,7 +74,7 @@ final class HopBackends {
 
     private static DesiredState.Pool pool(
             ServicePlan plan, RouteVariant variant, List<Forwarding.Target> targets, ActualState actual) {
-        String name = HopNames.ofPool(plan.service().name(), variant.scheme());
+        String name = HopBackendNames.ofPool(plan.service().name(), variant.scheme());
         return present(
                 targets.stream()
                         .filter(target -> target.scheme() == variant.scheme())

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.FleetPart;
+import org.bolabaden.outrider.plan.FleetPlanExtension;
 import org.bolabaden.outrider.plan.Plan;
 
 /**
@@ -25,7 +25,7 @@ public final class OneAtATimeBackends {
     public static Map<String, SinglePrimaryBackends.Pool> of(Plan plan) {
         Map<String, SinglePrimaryBackends.Pool> pools = new HashMap<>();
         plan.forwarding().listener().ifPresent(listener -> {
-            for (FleetPart.Relayed relay : plan.fleet().relayed()) {
+            for (FleetPlanExtension.Relayed relay : plan.fleet().relayed()) {
                 pools.put(relay.backend(), pool(relay.service(), relay.nodes().stream(), relay.turn()));
             }
             plan.services().values().forEach(service -> add(service.service(), listener, pools));
@@ -42,7 +42,7 @@ public final class OneAtATimeBackends {
         }
         for (RouteVariant variant : service.route().orElseThrow().variants()) {
             pools.put(
-                    HopNames.ofWebSockets(service.name(), variant.scheme()),
+                    HopBackendNames.ofWebSockets(service.name(), variant.scheme()),
                     pool(
                             service.name(),
                             listener.all(variant.scheme()).stream().map(Forwarding.Target::node),

@@ -15,19 +15,19 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /**
  * Translates plans into HAProxy's terms. HAProxy is read every two seconds, and mostly only its counters have moved, so
  * the last translation is used again while all that it rests on is the same. Confined to the applier's thread.
  */
 public final class PlanTranslator {
-    private final ProxyChecks checks;
-    private final LastResult<ServerMapping> lastMapping = new LastResult<>();
-    private final LastResult<DesiredState> lastDesired = new LastResult<>();
+    private final HaproxyCheckInference checks;
+    private final MemoizedResult<ServerMapping> lastMapping = new MemoizedResult<>();
+    private final MemoizedResult<DesiredState> lastDesired = new MemoizedResult<>();
     private ServerMapping mapping = ServerMapping.NONE;
 
-    public PlanTranslator(ProxyChecks checks) {
+    public PlanTranslator(HaproxyCheckInference checks) {
         this.checks = checks;
     }
 
@@ -46,7 +46,7 @@ public final class PlanTranslator {
             ActualState state,
             Set<ServerRef> addedBackups,
             Set<ServerRef> foreignWeights,
-            UserFiles userFiles) {
+            UserHaproxyConfig userFiles) {
         Map<String, String> algorithms = HashMap.newHashMap(state.backendStats().size());
         state.backendStats().forEach((backend, row) -> algorithms.put(backend, row.algorithm()));
         Set<ServerRef> backups = new HashSet<>(addedBackups);

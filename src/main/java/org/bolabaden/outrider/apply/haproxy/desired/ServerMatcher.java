@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.HostName;
@@ -95,8 +95,8 @@ public final class ServerMatcher {
         services.stream().filter(Service::isFollowed).forEach(this::bindFollowed);
         bindBackends(HopBackends::names);
         bindBackends(service -> Stream.of(service.name().value()));
-        bindBackends(service ->
-                Stream.ofNullable(previous.backends().get(service.name())).filter(name -> !HopNames.isOne(name)));
+        bindBackends(service -> Stream.ofNullable(previous.backends().get(service.name()))
+                .filter(name -> !HopBackendNames.isOne(name)));
         if (backends.size() < services.size()) {
             Map<String, List<String>> undressed = new HashMap<>();
             present.keySet().forEach(name -> meanings(name).forEach(meaning -> add(undressed, meaning, name)));
@@ -105,7 +105,7 @@ public final class ServerMatcher {
         }
         for (Service service : services) {
             String backend = service.isFollowed() ? null : backends.get(service.name());
-            if (backend != null && HopNames.isOne(backend)) {
+            if (backend != null && HopBackendNames.isOne(backend)) {
                 bindServers(service.backends(), owner -> Stream.of(HopBackends.server(backend, owner)));
             } else if (backend != null) {
                 bindServers(

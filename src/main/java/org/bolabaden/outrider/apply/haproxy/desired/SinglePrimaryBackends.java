@@ -58,7 +58,7 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
         }
     }
 
-    public static SinglePrimaryBackends of(DesiredState desired, UserFiles userFiles) {
+    public static SinglePrimaryBackends of(DesiredState desired, UserHaproxyConfig userFiles) {
         Map<String, Pool> pools = new HashMap<>();
         for (DesiredState.Pool pool : desired.pools()) {
             if (pool.exclusive()) {
@@ -68,7 +68,7 @@ public record SinglePrimaryBackends(Map<String, Pool> pools) {
         return pools.isEmpty() ? NONE : new SinglePrimaryBackends(pools);
     }
 
-    private static void add(DesiredState.Pool pool, UserFiles userFiles, Map<String, Pool> pools) {
+    private static void add(DesiredState.Pool pool, UserHaproxyConfig userFiles, Map<String, Pool> pools) {
         Set<ServerRef> offered = offered(pool.servers());
         pool.servers().stream()
                 .collect(Collectors.groupingBy(server -> server.ref().backend()))

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.settings.Proxy;
  * another network namespace.
  */
 public final class BindCheck implements OutputCheck {
-    private final HaproxyNetwork network;
+    private final NetworkNamespaceCheck network;
 
     /**
      * Creates the check of bind addresses.
@@ -32,7 +32,7 @@ public final class BindCheck implements OutputCheck {
      * @param worker the process id of HAProxy's worker; while it is unknown, HAProxy is assumed to share our network
      */
     public BindCheck(Supplier<OptionalLong> worker) {
-        this.network = new HaproxyNetwork(worker);
+        this.network = new NetworkNamespaceCheck(worker);
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.config.registry.settings.Proxy;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
@@ -111,7 +111,7 @@ public final class ConfigurationCheck implements OutputCheck {
             when ended.exit() == 0 || ended.output().contains(NO_LISTENER) -> List.of();
             case Commands.Result.Ended ended -> {
                 // HAProxy quotes the words that it rejects, so secrets in its output must be masked.
-                ProgramOutput said = ProgramOutput.about(
+                ProgramOutputRedactor said = ProgramOutputRedactor.about(
                         candidates.stream().map(Candidate::text).collect(Collectors.joining("\n")));
                 yield faults(ended, output, shown).stream().map(said::shown).toList();
             }
@@ -125,7 +125,7 @@ public final class ConfigurationCheck implements OutputCheck {
     }
 
     private static List<String> faults(Commands.Result.Ended ended, String output, Map<Path, Path> shown) {
-        List<String> faults = HaproxyLog.faults(ended.output().lines().toList(), shown);
+        List<String> faults = ConfigErrorParser.faults(ended.output().lines().toList(), shown);
         return faults.isEmpty()
                 ? List.of(output + ": haproxy -c ended with " + ended.exit() + ": " + ended.lastLine())
                 : faults;

@@ -28,12 +28,12 @@ final class OccupiedPorts {
     private static final String KEPT = "another program holds it";
     private static final String IN_USE = "it is in use at the moment";
 
-    private final HaproxyNetwork network;
+    private final NetworkNamespaceCheck network;
     private final EventSink events;
     // The ports that other programs hold, by service.
     private volatile Map<String, Integer> heldPorts = Map.of();
 
-    OccupiedPorts(HaproxyNetwork network, EventSink events) {
+    OccupiedPorts(NetworkNamespaceCheck network, EventSink events) {
         this.network = network;
         this.events = events;
     }
@@ -58,7 +58,7 @@ final class OccupiedPorts {
             }
         }
         boolean ours = network.isOurs();
-        if (!ours && !held.isEmpty() && !HaproxyNetwork.listensHere(haproxyBinds)) {
+        if (!ours && !held.isEmpty() && !NetworkNamespaceCheck.listensHere(haproxyBinds)) {
             held.clear();
         }
         tell(model, held);

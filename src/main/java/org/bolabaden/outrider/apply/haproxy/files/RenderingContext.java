@@ -33,7 +33,7 @@ public final class RenderingContext {
     private static final Pattern TAKEN = Pattern.compile("(?m)^" + Pattern.quote(TAKEN_NOTE) + "([0-9]+):");
     private static final Path IPV6 = Path.of("/proc/self/net/if_inet6");
 
-    private final HaproxyNetwork network;
+    private final NetworkNamespaceCheck network;
     private final OccupiedPorts held;
 
     /**
@@ -43,7 +43,7 @@ public final class RenderingContext {
      * @param events is told of ports that cannot be bound
      */
     public RenderingContext(Supplier<OptionalLong> worker, EventSink events) {
-        this.network = new HaproxyNetwork(worker);
+        this.network = new NetworkNamespaceCheck(worker);
         this.held = new OccupiedPorts(network, events);
     }
 
@@ -52,7 +52,7 @@ public final class RenderingContext {
         TemplateModel found = TemplateModel.complete(
                 model,
                 ipv6(model, earlier),
-                PreservedUserSettings.of(earlier, model.haproxy(), StandardUser.of(earlier)));
+                PreservedUserSettings.of(earlier, model.haproxy(), DefaultWorkerUser.of(earlier)));
         return held.leftOut(found, earlier);
     }
 

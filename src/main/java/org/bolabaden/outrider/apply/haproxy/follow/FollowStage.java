@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.followed.ProxyReport;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
- * Hands each reading of a hand-written HAProxy to the {@link HaproxySource}, and its {@linkplain ProxyReport reports} to the checks. It has
+ * Hands each reading of a hand-written HAProxy to the {@link HaproxySource}, and its {@linkplain HaproxyServerReport reports} to the checks. It has
  * its own thread, because a new configuration must not delay the applier's next command.
  */
 public final class FollowStage implements Stage, CauseSource {
@@ -35,7 +35,7 @@ public final class FollowStage implements Stage, CauseSource {
 
     private Optional<ActualState> taken = Optional.empty();
     private Map<BackendId, ServerRef> mapped = Map.of();
-    private Map<BackendId, ProxyReport> reported = Map.of();
+    private Map<BackendId, HaproxyServerReport> reported = Map.of();
     private volatile Map<BackendId, ServerRef> followed = Map.of();
 
     /**
@@ -44,7 +44,7 @@ public final class FollowStage implements Stage, CauseSource {
      * @param services is called if the services have changed, and may block
      * @param reports takes HAProxy's report of every server
      */
-    public record Followers(Consumer<ActualState> services, Consumer<Map<BackendId, ProxyReport>> reports) {}
+    public record Followers(Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports) {}
 
     public FollowStage(HaproxySource source, HaproxyStage haproxy, Followers followers, EventSink events) {
         this.source = source;
@@ -85,10 +85,10 @@ public final class FollowStage implements Stage, CauseSource {
     }
 
     private synchronized void report(ActualState now) {
-        ProxyReports reader = new ProxyReports(now, haproxy.writtenChecks());
+        HaproxyServerReports reader = new HaproxyServerReports(now, haproxy.writtenChecks());
         Map<BackendId, ServerRef> servers = new HashMap<>(haproxy.servers());
         servers.putAll(followed);
-        Map<BackendId, ProxyReport> reports = new HashMap<>();
+        Map<BackendId, HaproxyServerReport> reports = new HashMap<>();
         servers.forEach((backend, server) -> reader.of(server, Optional.ofNullable(reported.get(backend)))
                 .ifPresent(report -> reports.put(backend, report)));
         reported = reports;

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendEntry;
 import org.bolabaden.outrider.config.registry.Balance;
+import org.bolabaden.outrider.config.registry.FollowedBackendOverride;
 import org.bolabaden.outrider.config.registry.FollowedServer;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * Makes the service for one backend of HAProxy. Pure.
@@ -37,8 +37,8 @@ record FollowedBackend(
         ServiceName name,
         List<ServerState> servers,
         ActualState actual,
-        BackendEntry entry,
-        Optional<FileCheck> file,
+        FollowedBackendOverride entry,
+        Optional<ConfiguredHealthCheck> file,
         Check.Schedule schedule) {
     Optional<Service> service() {
         List<Backend> backends = backends();
@@ -53,7 +53,8 @@ record FollowedBackend(
                 leastconn ? Balance.LEASTCONN : Balance.ROUNDROBIN,
                 backends,
                 entry,
-                entry.standbys().or(() -> file.filter(FileCheck::namesRole).map(_ -> true))));
+                entry.standbys()
+                        .or(() -> file.filter(ConfiguredHealthCheck::namesRole).map(_ -> true))));
     }
 
     private Optional<ProxyStats> row() {
@@ -91,7 +92,9 @@ record FollowedBackend(
 
     /** A server without a port gets its clients at the port that they asked for. */
     private int port(ServerState server) {
-        return server.port() == 0 ? file.flatMap(FileCheck::clientPort).orElse(server.checkPort()) : server.port();
+        return server.port() == 0
+                ? file.flatMap(ConfiguredHealthCheck::clientPort).orElse(server.checkPort())
+                : server.port();
     }
 
     private Optional<Endpoint> named(ServerState server) {
@@ -135,7 +138,7 @@ record FollowedBackend(
                 new Check.Common(schedule),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(CheckTls.ON).filter(_ -> hasTlsPort(server)));
+                Optional.of(HealthCheckTlsSettings.ON).filter(_ -> hasTlsPort(server)));
     }
 
     private boolean hasTlsPort(ServerState server) {

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.haproxy.desired.ServersInUse;
+import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.config.registry.BackendEntry;
+import org.bolabaden.outrider.config.registry.FollowedBackendOverride;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
@@ -45,10 +45,11 @@ record FollowedServices(
     }
 
     static FollowedServices of(
-            Registry written, Check.Schedule schedule, ActualState actual, Map<String, FileCheck> checks) {
+            Registry written, Check.Schedule schedule, ActualState actual, Map<String, ConfiguredHealthCheck> checks) {
         Map<String, List<ServerState>> backends = new TreeMap<>(actual.byBackend());
         backends.keySet()
-                .removeAll(ServersInUse.backendsOf(actual, written.services().values()));
+                .removeAll(
+                        ServersUpAtStartup.backendsOf(actual, written.services().values()));
         Map<ServiceName, Service> all = new LinkedHashMap<>(written.services());
         Set<String> names = all.keySet().stream()
                 .map(name -> NodeLookup.lower(name.value()))
@@ -57,7 +58,8 @@ record FollowedServices(
         List<ServiceName> unresolved = new ArrayList<>();
         backends.forEach((backend, servers) -> {
             ServiceName name = claimName(backend, names);
-            BackendEntry entry = written.entries().getOrDefault(NodeLookup.lower(name.value()), BackendEntry.NONE);
+            FollowedBackendOverride entry =
+                    written.entries().getOrDefault(NodeLookup.lower(name.value()), FollowedBackendOverride.NONE);
             if (!entry.ignored()) {
                 servers.stream()
                         .filter(ServerState::serving)

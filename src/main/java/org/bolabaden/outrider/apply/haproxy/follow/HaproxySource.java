@@ -28,7 +28,7 @@ public final class HaproxySource implements CauseSource {
     private final Optional<Path> config;
     private final Map<String, String> seen = new ConcurrentHashMap<>();
     private Optional<ActualState> actual = Optional.empty();
-    private Map<String, FileCheck> checks = Map.of();
+    private Map<String, ConfiguredHealthCheck> checks = Map.of();
     private List<Object> madeOf = List.of();
     private volatile FollowedServices services;
     private volatile boolean fileChanged;
@@ -83,7 +83,7 @@ public final class HaproxySource implements CauseSource {
         if (actual.map(ActualState::worker).filter(now.worker()::continues).isEmpty()) {
             ConfigurationFiles.Found found = new ConfigurationFiles(config, List.of()).read(now.worker());
             fileChanged = found.changed();
-            checks = FileCheck.byBackend(found.text(), found.changed());
+            checks = ConfiguredHealthCheck.byBackend(found.text(), found.changed());
             madeOf = List.of();
         }
         actual = Optional.of(now);

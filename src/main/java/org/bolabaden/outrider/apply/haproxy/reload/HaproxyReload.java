@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.files.HaproxyLog;
+import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
 import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
@@ -215,7 +215,7 @@ public final class HaproxyReload implements Reload {
      */
     private synchronized SortedSet<String> defined(String text) {
         if (!text.equals(lastText)) {
-            lastDefined = ProxyNames.defined(text);
+            lastDefined = ProxySectionNames.defined(text);
             lastText = text;
         }
         return lastDefined;
@@ -224,8 +224,8 @@ public final class HaproxyReload implements Reload {
     private static List<String> missing(SortedSet<String> defined, RuntimeSocket runtime) {
         try {
             // In "show stat", type 3 selects frontends (1) and backends (2).
-            Set<String> running =
-                    ProxyNames.running(runtime.tables("show stat -1 3 -1").getFirst());
+            Set<String> running = ProxySectionNames.running(
+                    runtime.tables("show stat -1 3 -1").getFirst());
             return defined.stream().filter(name -> !running.contains(name)).toList();
         } catch (IOException notRunning) {
             // HAProxy is not running, so report no proxy as missing: it reads the file when it starts. RuntimeApplier
@@ -238,7 +238,7 @@ public final class HaproxyReload implements Reload {
         try {
             Optional<List<String>> refused = master.reload();
             if (refused.isPresent()) {
-                List<String> faults = HaproxyLog.faults(refused.get(), Map.of());
+                List<String> faults = ConfigErrorParser.faults(refused.get(), Map.of());
                 throw new ReloadFailedException("HAProxy refused the file: "
                         + (faults.isEmpty() ? "its log says why" : String.join("; ", faults)));
             }

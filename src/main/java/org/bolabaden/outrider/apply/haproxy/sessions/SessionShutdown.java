@@ -47,7 +47,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     private final OldWorkerSessions old;
     private final Optional<OldWorkerSweep> sweep;
     private final EventSink events;
-    private final SwitchListener listener;
+    private final PrimarySwitchListener listener;
     private final Clock clock;
     private final Ticker ticks;
     private final Worker worker;
@@ -72,7 +72,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
             Optional<MasterSocket> master,
             Optional<OldWorkerSweep> sweep,
             EventSink events,
-            SwitchListener listener,
+            PrimarySwitchListener listener,
             Clock clock,
             Ticker ticks) {
         this.ticks = ticks;

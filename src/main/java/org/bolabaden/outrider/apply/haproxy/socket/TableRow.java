@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TableRow {
     // Caches the parsed header line. The statistics have two hundred columns and are read several times a second, while
     // the columns change only with HAProxy's version.
-    private static final Map<Character, LastResult<Map<String, Integer>>> COLUMNS = new ConcurrentHashMap<>();
+    private static final Map<Character, MemoizedResult<Map<String, Integer>>> COLUMNS = new ConcurrentHashMap<>();
 
     private final Iterator<String> rows;
     private final char separator;
@@ -52,8 +52,8 @@ public final class TableRow {
             throws UnreadableReplyException {
         TableRow row = new TableRow(table, separator);
         if (row.next() && row.row.startsWith("# ")) {
-            row.columns =
-                    COLUMNS.computeIfAbsent(separator, _ -> new LastResult<>()).of(List.of(row.row), row::readColumns);
+            row.columns = COLUMNS.computeIfAbsent(separator, _ -> new MemoizedResult<>())
+                    .of(List.of(row.row), row::readColumns);
         }
         if (!row.columns.keySet().containsAll(List.of(needed))) {
             throw new UnreadableReplyException(

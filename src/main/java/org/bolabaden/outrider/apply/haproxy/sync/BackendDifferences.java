@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DerivedBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Pool;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState.Server;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 
 /**
  * Names the differences between services.yaml and the hand-written backends that matter to a client. They are notes,
- * because the user may want each of them. {@link ServedByHaproxy} reports a server that is missing or out. Pure.
+ * because the user may want each of them. {@link ServersInRotation} reports a server that is missing or out. Pure.
  */
 public final class BackendDifferences {
     private static final int MAX_LINES = 10;
@@ -229,7 +229,7 @@ public final class BackendDifferences {
         return when(
                 pool.exclusive()
                         && now.checkedWhereItServes()
-                        && ProxyChecks.result(row).equals("L4OK"),
+                        && HaproxyCheckInference.result(row).equals("L4OK"),
                 () -> "HAProxy's health check is only a TCP connect to " + now.ref()
                         + ", so a replica can get writes while Outrider is stopped.",
                 "Have HAProxy's check ask for the role (docs/own-proxies.md).");

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.CheckAdvice;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -93,7 +93,7 @@ final class CheckConflicts {
 
     private static boolean fails(ServerRef server, ActualState actual) {
         ProxyStats row = actual.serverStats().get(server);
-        return row != null && !ProxyChecks.passed(row);
+        return row != null && !HaproxyCheckInference.passed(row);
     }
 
     private boolean lasts(ServerRef server, Service service, long nowNanos) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
-import org.bolabaden.outrider.apply.haproxy.socket.OpenConnection;
+import org.bolabaden.outrider.apply.haproxy.socket.PersistentConnection;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketPath;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
@@ -41,7 +41,7 @@ final class DeadMansSwitch implements AutoCloseable {
     // One connection waits, one carries Outrider's other commands, and one is the operator's.
     private static final int MIN_FREE_SLOTS = 3;
 
-    private record Armed(OpenConnection connection, String session, List<Command> commands, long at) {}
+    private record Armed(PersistentConnection connection, String session, List<Command> commands, long at) {}
 
     private final RuntimeSocket socket;
     private final Ticker ticks;
@@ -92,7 +92,7 @@ final class DeadMansSwitch implements AutoCloseable {
 
     private boolean hasRoom(Path file, long now) {
         try {
-            if (SocketSlots.areFree(file, MIN_FREE_SLOTS)) {
+            if (SocketMaxconnProbe.areFree(file, MIN_FREE_SLOTS)) {
                 return true;
             }
         } catch (IOException ignored) {
@@ -104,7 +104,7 @@ final class DeadMansSwitch implements AutoCloseable {
 
     /** The commands go last, so that a connection which fails before runs none of them. */
     private void arm(Path file, List<Command> commands, long now) throws IOException {
-        OpenConnection connection = new OpenConnection();
+        PersistentConnection connection = new PersistentConnection();
         try {
             String session = ownSession(connection.begin(file, "set timeout cli " + WAIT + ";show sess"));
             connection.send(

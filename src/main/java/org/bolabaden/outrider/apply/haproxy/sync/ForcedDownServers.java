@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -48,7 +48,12 @@ final class ForcedDownServers {
     private long renewedAt;
 
     /** Works out which servers are held, after the plan's commands have been sent. */
-    void follow(DesiredState desired, ActualState actual, OwnServerChanges changes, ProxyChecks checks, long now) {
+    void follow(
+            DesiredState desired,
+            ActualState actual,
+            OwnServerChanges changes,
+            HaproxyCheckInference checks,
+            long now) {
         if (renewal.isEmpty()) {
             renewedAt = now;
         }
@@ -70,10 +75,10 @@ final class ForcedDownServers {
     }
 
     private static boolean failsHaproxysCheck(
-            DesiredState.Server server, ServerState now, ActualState actual, ProxyChecks checks) {
+            DesiredState.Server server, ServerState now, ActualState actual, HaproxyCheckInference checks) {
         ProxyStats row = actual.serverStats().get(now.ref());
         return row != null
-                && ProxyChecks.failed(row)
+                && HaproxyCheckInference.failed(row)
                 && UserServerCommands.returnsByHaproxy(server, now, checks::onlyConnect);
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.support.observe.Published;
 import org.jspecify.annotations.Nullable;
 
@@ -60,13 +60,15 @@ public final class LatestHaproxyState {
      *
      * @param alone whether HAProxy is the only proxy for which files are rendered
      */
-    public Proxies proxies(boolean alone) {
+    public EffectiveBackends proxies(boolean alone) {
         HaproxyStats now = read.get().orElse(null);
         ServerMapping before = lost;
         if (now != null && compared) {
-            return new ServedByHaproxy(Optional.of(now.state()), now.binding(), alone);
+            return new ServersInRotation(Optional.of(now.state()), now.binding(), alone);
         }
-        return now == null && before != null ? new ServedByHaproxy(Optional.empty(), before, alone) : Proxies.SILENT;
+        return now == null && before != null
+                ? new ServersInRotation(Optional.empty(), before, alone)
+                : EffectiveBackends.SILENT;
     }
 
     public boolean isSilent() {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
-import org.bolabaden.outrider.apply.haproxy.desired.UserFiles;
-import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeights;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.desired.WeightScale;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
@@ -31,7 +31,7 @@ final class OwnServerChanges {
     private final Map<ServerRef, OwnChange> changes = new HashMap<>();
     // The servers in maintenance at a start without a record. Earlier releases kept replicas there, and saved nothing.
     private final Set<ServerRef> unexplained = new HashSet<>();
-    private UserFiles userFiles = UserFiles.NONE;
+    private UserHaproxyConfig userFiles = UserHaproxyConfig.NONE;
 
     /**
      * Creates an empty record of changes.
@@ -47,11 +47,11 @@ final class OwnServerChanges {
         return rendersFiles && !userFiles.has(server.backend());
     }
 
-    UserFiles userFiles() {
+    UserHaproxyConfig userFiles() {
         return userFiles;
     }
 
-    void follow(UserFiles files) {
+    void follow(UserHaproxyConfig files) {
         userFiles = files;
     }
 
@@ -215,7 +215,7 @@ final class OwnServerChanges {
                         pool.servers().stream().map(DesiredState.Server::ref), pool.unlisted().keySet().stream()))
                 .flatMap(ref -> actual.server(ref).stream())
                 .filter(now ->
-                        hasForeignWeight(now) && UserWrittenBackends.fixesTheScale(now) && !actual.backup(now.ref()))
+                        hasForeignWeight(now) && UserBackendWeights.fixesTheScale(now) && !actual.backup(now.ref()))
                 .map(now -> now.ref().backend())
                 .collect(Collectors.toSet());
     }

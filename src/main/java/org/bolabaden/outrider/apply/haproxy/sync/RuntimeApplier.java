@@ -39,7 +39,7 @@ public final class RuntimeApplier implements Stage {
     private final ApplierListener listener;
     private final FirstMeeting meeting;
     private final SinglePrimaryListener primaryListener;
-    private final StateSync stateSync;
+    private final HaproxyReconciler stateSync;
     private final SocketAccess access;
     private final TrackedFault unreachable;
     private final Worker worker;
@@ -55,7 +55,7 @@ public final class RuntimeApplier implements Stage {
     private volatile long delivered;
     private volatile boolean stopped;
     private volatile boolean up;
-    private volatile Optional<WithheldCommands> withheld = Optional.empty();
+    private volatile Optional<DryRunCommands> withheld = Optional.empty();
 
     // Only the applier's thread uses the fields from here on.
     private final HaproxyPollSchedule schedule;
@@ -89,7 +89,7 @@ public final class RuntimeApplier implements Stage {
     public RuntimeApplier(
             RuntimeSocket socket,
             ConfigurationFiles configuration,
-            EarlierChanges earlier,
+            PreviousRunChanges earlier,
             EventSink events,
             ApplierListener listener,
             FirstMeeting meeting,
@@ -102,7 +102,8 @@ public final class RuntimeApplier implements Stage {
         this.listener = listener;
         this.meeting = meeting;
         this.primaryListener = primaryListener;
-        this.stateSync = new StateSync(socket, configuration, earlier, events, listener, primaryListener, ticks);
+        this.stateSync =
+                new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticks);
         this.access = new SocketAccess(socket);
         this.unreachable = new TrackedFault(events);
         this.worker = new Worker(
@@ -166,11 +167,11 @@ public final class RuntimeApplier implements Stage {
 
     /** Makes the applier send no command, and say what it would have sent. Call it before the start. */
     public void onlyObserve() {
-        withheld = Optional.of(new WithheldCommands(events));
+        withheld = Optional.of(new DryRunCommands(events));
     }
 
     /** Returns what was not sent; empty unless the applier only observes. */
-    public Optional<WithheldCommands> withheld() {
+    public Optional<DryRunCommands> withheld() {
         return withheld;
     }
 
@@ -316,7 +317,7 @@ public final class RuntimeApplier implements Stage {
     private boolean apply() throws IOException {
         PendingPlan wanted = current;
         stateSync.delivered(delivered);
-        StateSync.Outcome outcome = wanted == null ? null : sync(wanted.plan());
+        HaproxyReconciler.Outcome outcome = wanted == null ? null : sync(wanted.plan());
         Optional<ActualState> now = stateSync.actual();
         now.map(ActualState::worker).ifPresent(this::notice);
         now.ifPresent(state -> reading.update(new HaproxyStats(state, stateSync.binding(), readAt)));
@@ -343,7 +344,7 @@ public final class RuntimeApplier implements Stage {
         return shown && outcome.commands() == 0 && !outcome.refused();
     }
 
-    private StateSync.Outcome sync(Plan plan) throws IOException {
+    private HaproxyReconciler.Outcome sync(Plan plan) throws IOException {
         return withheld.isPresent() ? stateSync.observe(plan, withheld.get()) : stateSync.converge(plan);
     }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -65,12 +65,16 @@ final class UnconfirmedRemovals {
 
     private static long counted(ServerRef server, ActualState actual) {
         ProxyStats row = actual.serverStats().get(server);
-        return row == null || ProxyChecks.passed(row) ? 0 : row.failures();
+        return row == null || HaproxyCheckInference.passed(row) ? 0 : row.failures();
     }
 
     /** Follows the outages, and returns the servers that may be marked up now. */
     Set<ServerRef> ended(
-            DesiredState desired, ActualState actual, HaproxyCheckTimings written, ProxyChecks checks, long now) {
+            DesiredState desired,
+            ActualState actual,
+            HaproxyCheckTimings written,
+            HaproxyCheckInference checks,
+            long now) {
         if (outages.isEmpty()) {
             return Set.of();
         }
@@ -111,7 +115,7 @@ final class UnconfirmedRemovals {
 
     private static boolean fails(ServerRef server, ActualState actual) {
         ProxyStats row = actual.serverStats().get(server);
-        return row == null || !ProxyChecks.passed(row);
+        return row == null || !HaproxyCheckInference.passed(row);
     }
 
     private static boolean isHealthy(DesiredState.Server server) {

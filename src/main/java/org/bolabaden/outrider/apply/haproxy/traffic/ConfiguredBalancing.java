@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfiguredServers;
-import org.bolabaden.outrider.apply.haproxy.desired.UserFiles;
-import org.bolabaden.outrider.apply.haproxy.desired.UserWrittenBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeights;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.sync.Comparison;
@@ -25,7 +25,7 @@ public final class ConfiguredBalancing {
         if (row == null) {
             return Balancing.BY_REGISTRY;
         }
-        UserFiles written = read.checks().files();
+        UserHaproxyConfig written = read.checks().files();
         ConfiguredServers lines = written.backends().get(name);
         Map<BackendId, Integer> weights = new HashMap<>();
         Set<BackendId> dedicated = new HashSet<>();
@@ -41,7 +41,7 @@ public final class ConfiguredBalancing {
         // Different weights in the registry replace the file's.
         boolean byRegistry =
                 service.backends().stream().map(Backend::weight).distinct().count() > 1;
-        boolean fixed = !UserWrittenBackends.spreads(row.algorithm())
+        boolean fixed = !UserBackendWeights.spreads(row.algorithm())
                 || read.weightedByOthers().contains(name);
         return new Balancing(fixed, byRegistry ? Map.of() : weights, dedicated);
     }

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 
 /** Reads HAProxy's counters before each reload, since the worker takes them with it. */
-public record CounterSavingReload(Reload haproxy, HaproxyRequests requests) implements Reload {
+public record CounterSavingReload(Reload haproxy, HaproxyRequestCounter requests) implements Reload {
     @Override
     public Outcome reload(Template template) {
         requests.read();

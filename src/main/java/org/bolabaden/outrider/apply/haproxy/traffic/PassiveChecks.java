@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.DryRunCommands;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.sync.SharedHaproxyPoll;
-import org.bolabaden.outrider.apply.haproxy.sync.WithheldChanges;
-import org.bolabaden.outrider.apply.haproxy.sync.WithheldCommands;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
@@ -46,7 +46,7 @@ public final class PassiveChecks implements Stage {
     private final TrafficListener listener;
     private final ServerResponses responses;
     private final PassiveCheckLimit limit = new PassiveCheckLimit();
-    private final Observer observer = new Observer();
+    private final DryRunObserver observer = new DryRunObserver();
     private final Worker worker;
     private Map<String, ServerCounters> before = Map.of();
     private int unmoved;
@@ -76,7 +76,7 @@ public final class PassiveChecks implements Stage {
         long began = System.nanoTime();
         Map<String, ServerCounters> earlier = before;
         Optional<WorkerInfo> answering = Optional.empty();
-        Optional<WithheldChanges> withheld = applier.withheld().map(WithheldCommands::changes);
+        Optional<DryRunChanges> withheld = applier.withheld().map(DryRunCommands::changes);
         try {
             answering = look(began);
         } catch (IOException gone) {
@@ -130,7 +130,7 @@ public final class PassiveChecks implements Stage {
         return responses.counts();
     }
 
-    public Observer observer() {
+    public DryRunObserver observer() {
         return observer;
     }
 

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.observe.Published;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
@@ -40,8 +40,8 @@ final class ServerResponses {
                 ServerCounters before = earlier.getOrDefault(server, counters);
                 boolean anew = counters.responses().isBelow(before.responses());
                 ResponseCounts old = anew ? ResponseCounts.NONE : byServer.getOrDefault(server, ResponseCounts.NONE);
-                ResponseCounts total =
-                        counters.addTo(old, anew ? ServerCounters.NONE : before, HopNames.isOne(server), threadGroups);
+                ResponseCounts total = counters.addTo(
+                        old, anew ? ServerCounters.NONE : before, HopBackendNames.isOne(server), threadGroups);
                 if (excused.containsKey(server)
                         && (total.failed() > old.failed()
                                 || total.times().rejections() > old.times().rejections())) {
@@ -72,7 +72,7 @@ final class ServerResponses {
         Map<String, HttpCounters> grown = new HashMap<>();
         now.forEach((server, counters) -> {
             HttpCounters after = counters.responses();
-            if (!after.equals(HttpCounters.NONE) && !HopNames.isOne(server)) {
+            if (!after.equals(HttpCounters.NONE) && !HopBackendNames.isOne(server)) {
                 HttpCounters before = earlier.getOrDefault(server, counters).responses();
                 grown.put(server, after.isBelow(before) ? after : after.since(before));
             }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.process.Commands;
 
 /**
@@ -72,7 +72,7 @@ public record ValidateCommand(Commands commands, Duration limit) {
 
     private static List<String> problemLines(String how, String output, Candidate candidate) {
         // The command may print the line that it refuses, so secrets are hidden from the readers of the status.
-        ProgramOutput redactor = ProgramOutput.about(candidate.text());
+        ProgramOutputRedactor redactor = ProgramOutputRedactor.about(candidate.text());
         List<String> lines = new ArrayList<>(List.of(how));
         Candidate.settledPlaces(output.lines().toList(), List.of(candidate)).stream()
                 .filter(line -> !line.isBlank())

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LoopSection(
         RenderBudget budget,
-        Optional<ServiceTexts> kept,
+        Optional<ServiceFragmentCache> kept,
         String alias,
         Expression iterable,
         @Nullable SectionBlock otherwise,
@@ -42,7 +42,7 @@ record LoopSection(
         implements SectionHelper {
 
     /** Creates the loop from the parameters that Qute has parsed. */
-    static LoopSection of(RenderBudget budget, Optional<ServiceTexts> kept, SectionInitContext context) {
+    static LoopSection of(RenderBudget budget, Optional<ServiceFragmentCache> kept, SectionInitContext context) {
         return new LoopSection(
                 budget,
                 kept,

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.support.files.Quoting;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +25,12 @@ final class ParsedTemplate {
     private final String input;
     private final String source;
     private final TemplateFiles files;
-    private final MissingNames misses = new MissingNames();
+    private final UnresolvedNameTracker misses = new UnresolvedNameTracker();
     private final RenderBudget budget;
     private final Engine engine;
     private @Nullable Template template;
 
-    ParsedTemplate(String input, String source, RenderLimits limits, Optional<ServiceTexts> kept) {
+    ParsedTemplate(String input, String source, RenderLimits limits, Optional<ServiceFragmentCache> kept) {
         this.input = input;
         this.source = source;
         this.files = new TemplateFiles(input);
@@ -49,7 +49,7 @@ final class ParsedTemplate {
             RenderBudget.now(template.data(model).consume(text::append));
             return text.text();
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError mistake) {
-            throw new TemplateErrorText(files, misses, ProgramOutput.about(source)).of(input, mistake);
+            throw new TemplateErrorText(files, misses, ProgramOutputRedactor.about(source)).of(input, mistake);
         } finally {
             misses.forget();
         }
@@ -60,7 +60,7 @@ final class ParsedTemplate {
         return files.looked();
     }
 
-    private Engine engine(RenderLimits limits, Optional<ServiceTexts> kept) {
+    private Engine engine(RenderLimits limits, Optional<ServiceFragmentCache> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
         builder.addSectionHelper(
                 new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));

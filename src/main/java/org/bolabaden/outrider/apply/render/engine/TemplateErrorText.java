@@ -4,14 +4,14 @@ import io.quarkus.qute.TemplateNode.Origin;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /**
  * Turns Qute's errors into messages in the terms of a template's author.
  *
  * @param said hides the template's secrets, since Qute repeats parts of the template
  */
-record TemplateErrorText(TemplateFiles files, MissingNames misses, ProgramOutput said) {
+record TemplateErrorText(TemplateFiles files, UnresolvedNameTracker misses, ProgramOutputRedactor said) {
     private static final int LONGEST = 600;
     private static final Pattern QUTES_PLACE =
             Pattern.compile("^(?:Rendering|Parser) error(?: in template \\[[^]]*])?(?: line \\d+)?: ?");

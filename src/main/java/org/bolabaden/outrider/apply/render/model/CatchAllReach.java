@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
@@ -40,7 +40,7 @@ record CatchAllReach(boolean any, String except) {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining("|"));
-        return new CatchAllReach(true, hosts.isEmpty() ? "" : UnnamedHosts.pattern("(?:" + hosts + ")"));
+        return new CatchAllReach(true, hosts.isEmpty() ? "" : HostHidingRuleRewriter.pattern("(?:" + hosts + ")"));
     }
 
     private static Stream<String> discoveredWithOptions(Plan plan, EntryPointTls at) {

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 
 /**
@@ -123,7 +123,7 @@ public record EdgeRouter(
 
     /** The header value that tells the next node how the visitor's address was handled; empty if none is sent. */
     public String list() {
-        return to.isEmpty() ? Hops.list(allowed()) : Hops.OF_VISITOR;
+        return to.isEmpty() ? HopHeaders.list(allowed()) : HopHeaders.OF_VISITOR;
     }
 
     /**
@@ -198,6 +198,6 @@ public record EdgeRouter(
     }
 
     private static String by(String ticket) {
-        return HopRules.header(Hops.LIST, ticket);
+        return HopRules.header(HopHeaders.LIST, ticket);
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -198,8 +198,8 @@ final class EdgeRouters {
             Forwarding.Listener listener, ServicePlan plan, DiscoveredRoute route, RouteVariant variant, boolean dead) {
         Service service = plan.service();
         String pool = service.name().value().equals(route.host().text())
-                ? HopNames.byHost(variant.scheme())
-                : HopNames.ofPool(service.name(), variant.scheme());
+                ? HopBackendNames.byHost(variant.scheme())
+                : HopBackendNames.ofPool(service.name(), variant.scheme());
         NodeName first = service.turn()
                 .flatMap(ActiveCopy::node)
                 .filter(variant.edges()::containsKey)
@@ -208,8 +208,8 @@ final class EdgeRouters {
                         .map(server -> server.backend().node())
                         .findFirst())
                 .orElseGet(() -> variant.edges().keySet().iterator().next());
-        String node = HopNames.ofNode(first, variant.scheme(), route.http2());
-        return HopNames.request(listener.key(), dead ? HopNames.whileDead(node) : node, pool);
+        String node = HopBackendNames.ofNode(first, variant.scheme(), route.http2());
+        return HopBackendNames.request(listener.key(), dead ? HopBackendNames.whileDead(node) : node, pool);
     }
 
     /**

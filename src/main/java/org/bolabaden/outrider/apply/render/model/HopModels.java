@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -87,7 +87,7 @@ final class HopModels {
                 .flatMap(route -> route.variants().stream())
                 .map(RouteVariant::scheme)
                 .map(scheme -> new HopModel.Backend(
-                        HopNames.ofWebSockets(service.name(), scheme),
+                        HopBackendNames.ofWebSockets(service.name(), scheme),
                         scheme == EdgeScheme.HTTPS,
                         false,
                         "",
@@ -100,7 +100,7 @@ final class HopModels {
 
     private static HopModel.Backend direct(Forwarding.Target target, boolean http2) {
         return new HopModel.Backend(
-                HopNames.ofNode(target.node(), target.scheme(), http2),
+                HopBackendNames.ofNode(target.node(), target.scheme(), http2),
                 target.scheme() == EdgeScheme.HTTPS,
                 http2,
                 "",
@@ -111,7 +111,7 @@ final class HopModels {
 
     private static HopModel.Backend whileDead(HopModel.Backend direct) {
         return new HopModel.Backend(
-                HopNames.whileDead(direct.name()),
+                HopBackendNames.whileDead(direct.name()),
                 direct.tls(),
                 direct.http2(),
                 "",
@@ -133,7 +133,7 @@ final class HopModels {
         long checkMillis =
                 service.backends().getFirst().check().schedule().timeout().toMillis();
         return new HopModel.Backend(
-                HopNames.ofPool(service.name(), variant.scheme()),
+                HopBackendNames.ofPool(service.name(), variant.scheme()),
                 variant.scheme() == EdgeScheme.HTTPS,
                 route.http2(),
                 service.balance().key(),
@@ -175,7 +175,7 @@ final class HopModels {
 
     private static HopModel.Backend sticky(Service service, Forwarding.Target own, HopModel.Backend pool) {
         return new HopModel.Backend(
-                HopNames.ofSessions(service.name(), own.scheme()),
+                HopBackendNames.ofSessions(service.name(), own.scheme()),
                 pool.tls(),
                 pool.http2(),
                 "",

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
-import org.bolabaden.outrider.config.registry.routes.Hops;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.Quoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * The rules of the routers for one discovered route, by the {@link Hops} that a request has made. Each request that the
+ * The rules of the routers for one discovered route, by the {@link HopHeaders} that a request has made. Each request that the
  * route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into
  * the headers.
  *
@@ -43,8 +43,8 @@ public record HopRules(
         List<String> peers,
         HopSecrets marks,
         Optional<HopSecret> inTurn) {
-    static final String ONCE = header(Hops.HEADER, Hops.FIRST);
-    static final String TWICE = header(Hops.HEADER, Hops.LAST);
+    static final String ONCE = header(HopHeaders.HEADER, HopHeaders.FIRST);
+    static final String TWICE = header(HopHeaders.HEADER, HopHeaders.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 
     public HopRules {
@@ -82,8 +82,9 @@ public record HopRules(
      * its copy has stopped, and knows so before this node does. Sent back, they would have no hop left, and get 418.
      */
     private Optional<String> handedOver() {
-        return inTurn.map(mark -> "(" + header(Hops.MARK, mark.header())
-                + (peers.isEmpty() ? "" : " || (" + header(Hops.NODE, mark.tag()) + " && " + from(peers) + ")") + ")");
+        return inTurn.map(mark -> "(" + header(HopHeaders.MARK, mark.header())
+                + (peers.isEmpty() ? "" : " || (" + header(HopHeaders.NODE, mark.tag()) + " && " + from(peers) + ")")
+                + ")");
     }
 
     /**
@@ -102,7 +103,8 @@ public record HopRules(
             return "";
         }
         return last() + " && !"
-                + any(Stream.concat(marks.all().stream().map(mark -> header(Hops.MARK, mark.header())), fromPeers()));
+                + any(Stream.concat(
+                        marks.all().stream().map(mark -> header(HopHeaders.MARK, mark.header())), fromPeers()));
     }
 
     /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
@@ -115,7 +117,7 @@ public record HopRules(
     }
 
     /**
-     * The host for which a request's hops are counted, sent in the header {@link Hops#FOR}. It is empty for a pattern, and if several
+     * The host for which a request's hops are counted, sent in the header {@link HopHeaders#FOR}. It is empty for a pattern, and if several
      * hosts share the routers, which then remove the header.
      */
     public String host() {
@@ -128,12 +130,12 @@ public record HopRules(
      */
     private String counted() {
         String named = !host().isEmpty()
-                ? header(Hops.FOR, host())
+                ? header(HopHeaders.FOR, host())
                 : hosts.stream()
                         .map(ClaimedHost::new)
                         .map(one -> (one.isPattern() ? ".+[.]" : "") + Quoting.regex(one.domain()))
-                        .collect(Collectors.joining("|", "HeaderRegexp(`" + Hops.FOR + "`, `^(", ")$`)"));
-        return "(" + named + " || !HeaderRegexp(`" + Hops.FOR + "`, `.`))"
+                        .collect(Collectors.joining("|", "HeaderRegexp(`" + HopHeaders.FOR + "`, `^(", ")$`)"));
+        return "(" + named + " || !HeaderRegexp(`" + HopHeaders.FOR + "`, `.`))"
                 + (marks.areWhole() ? " && " + fromNode() : "");
     }
 
@@ -142,8 +144,8 @@ public record HopRules(
         String tags = marks.all().stream().map(HopSecret::tag).collect(Collectors.joining("|"));
         return any(Stream.concat(
                 Stream.of(
-                        "HeaderRegexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)",
-                        "HeaderRegexp(`" + Hops.NODE + "`, `^(" + tags + ")$`)"),
+                        "HeaderRegexp(`" + HopHeaders.MARK + "`, `^" + HopHeaders.MARK_PREFIX + "`)",
+                        "HeaderRegexp(`" + HopHeaders.NODE + "`, `^(" + tags + ")$`)"),
                 fromPeers()));
     }
 
@@ -169,17 +171,18 @@ public record HopRules(
                 .toList();
         return Stream.of(
                         byHeaders(wanted),
-                        header(Hops.LIST, Hops.OF_NODE),
-                        "(" + header(Hops.LIST, Hops.OF_VISITOR) + " && !" + from(notPublic) + ")",
-                        "(" + header(Hops.LIST, Hops.OF_PRIVATE) + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
+                        header(HopHeaders.LIST, HopHeaders.OF_NODE),
+                        "(" + header(HopHeaders.LIST, HopHeaders.OF_VISITOR) + " && !" + from(notPublic) + ")",
+                        "(" + header(HopHeaders.LIST, HopHeaders.OF_PRIVATE)
+                                + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
                 .distinct()
                 .collect(Collectors.joining(" || ", "(", ")"));
     }
 
     private String byHeaders(ClientAddressNeeds wanted) {
         String ticket = wanted.ticket().isEmpty()
-                ? "!HeaderRegexp(`" + Hops.LIST + "`, `.`)"
-                : header(Hops.LIST, wanted.ticket());
+                ? "!HeaderRegexp(`" + HopHeaders.LIST + "`, `.`)"
+                : header(HopHeaders.LIST, wanted.ticket());
         return wanted.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
     }
 

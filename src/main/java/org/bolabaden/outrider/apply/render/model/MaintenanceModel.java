@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.DrainRequest;
-import org.bolabaden.outrider.support.observe.Markup;
+import org.bolabaden.outrider.support.observe.HtmlEscaper;
 
 /**
  * The sites that are closed, as templates see them. Traefik answers 503 by itself, and takes the page's text from HAProxy.
@@ -67,7 +67,7 @@ public record MaintenanceModel(String bind, List<Page> pages, List<ClosingRouter
 
         private static String escaped(int character) {
             return character >= ' ' && character <= '~'
-                    ? Markup.text(Character.toString(character))
+                    ? HtmlEscaper.text(Character.toString(character))
                     : "&#" + character + ";";
         }
     }

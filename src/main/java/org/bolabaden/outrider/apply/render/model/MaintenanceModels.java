@@ -9,18 +9,18 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -80,7 +80,9 @@ record MaintenanceModels(
 
     private static Entrance at(String entryPoint, boolean secure, String rule) {
         return new Entrance(
-                secure ? UnnamedHosts.write(rule, UnnamedHosts.placeholder(TlsOptions.DEFAULT)) : rule,
+                secure
+                        ? HostHidingRuleRewriter.write(rule, HostHidingRuleRewriter.placeholder(TlsOptions.DEFAULT))
+                        : rule,
                 entryPoint,
                 secure,
                 "");
@@ -107,7 +109,7 @@ record MaintenanceModels(
         ServicePlan planned = plan.services().get(name);
         if (planned == null) {
             ClaimedHost host = new ClaimedHost(closure.host());
-            return HostName.isValid(host.domain()) && OfferLimits.isRule(closure.rule(), host)
+            return HostName.isValid(host.domain()) && OfferValidator.isRule(closure.rule(), host)
                     ? Stream.of(EdgeScheme.values()).flatMap(scheme -> ofRemoved(closure, scheme).stream())
                     : Stream.empty();
         }
@@ -231,7 +233,7 @@ record MaintenanceModels(
     /** The nodes' checks still reach the containers, so that the site opens with the copies that work. */
     private Optional<String> checks() {
         return plan.forwarding().marks().all().stream()
-                .map(mark -> HopRules.header(Hops.MARK, mark.header()))
+                .map(mark -> HopRules.header(HopHeaders.MARK, mark.header()))
                 .reduce((one, other) -> one + " || " + other)
                 .map(marked -> HopRules.TWICE + " && HeaderRegexp(`User-Agent`, `^outrider/`) && (" + marked + ")");
     }

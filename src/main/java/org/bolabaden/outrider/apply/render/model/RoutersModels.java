@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */
 record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, TraefikRules rules) {
@@ -39,7 +39,7 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 refusal(service, planned).orElse(null),
                 routers.twins().getOrDefault(service.name(), ""),
                 directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost),
-                form(service, planned, UnnamedHosts.in(rules.ofNames(service)), resolver(service, site)),
+                form(service, planned, HostHidingRuleRewriter.in(rules.ofNames(service)), resolver(service, site)),
                 form(service, planned, List.of(directHost), settings.certificateResolver()));
     }
 

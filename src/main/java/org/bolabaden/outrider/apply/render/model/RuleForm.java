@@ -2,16 +2,16 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.support.files.Quoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
- * How a router with TLS spells its hosts: by name, with a final dot, or as {@link UnnamedHosts}. Templates pass each method the rule by name.
+ * How a router with TLS spells its hosts: by name, with a final dot, or as {@link HostHidingRuleRewriter}. Templates pass each method the rule by name.
  *
  * @param placeholder the host that the rule names in their place; empty if it names its own
  * @param resolver the certificate resolver that has to be told the hosts, since the rule hides them; empty if there is none
- * @param dotted true if it names its own hosts {@linkplain UnnamedHosts#withFinalDots with a final dot}
+ * @param dotted true if it names its own hosts {@linkplain HostHidingRuleRewriter#withFinalDots with a final dot}
  * @param wildcard the certificate's name if the rule is for a pattern of hosts; else empty
  */
 @RegisterForReflection
@@ -34,7 +34,8 @@ public record RuleForm(String placeholder, String resolver, boolean dotted, Stri
     /** Returns true if {@link #rule} differs from the given one. The router then needs a priority, and the syntax of Traefik 3. */
     public boolean changes(String rule) {
         return !wildcard.isEmpty()
-                || ((dotted || !placeholder.isEmpty()) && !UnnamedHosts.in(rule).isEmpty());
+                || ((dotted || !placeholder.isEmpty())
+                        && !HostHidingRuleRewriter.in(rule).isEmpty());
     }
 
     /** Returns the rule to write. It is free text, so a template must quote it. */
@@ -42,7 +43,7 @@ public record RuleForm(String placeholder, String resolver, boolean dotted, Stri
         if (!changes(rule)) {
             return rule;
         }
-        return dotted ? UnnamedHosts.withFinalDots(rule) : UnnamedHosts.write(rule, placeholder);
+        return dotted ? HostHidingRuleRewriter.withFinalDots(rule) : HostHidingRuleRewriter.write(rule, placeholder);
     }
 
     /** Returns the priority that Traefik would give the rule by name. */
@@ -55,7 +56,7 @@ public record RuleForm(String placeholder, String resolver, boolean dotted, Stri
         if (resolver.isEmpty() || !changes(rule)) {
             return "";
         }
-        List<String> hosts = (wildcard.isEmpty() ? UnnamedHosts.in(rule) : List.of(wildcard))
+        List<String> hosts = (wildcard.isEmpty() ? HostHidingRuleRewriter.in(rule) : List.of(wildcard))
                 .stream().map(Quoting::yaml).toList();
         String others = hosts.size() > 1 ? ", sans: " + hosts.subList(1, hosts.size()) : "";
         return ", domains: [{main: " + hosts.getFirst() + others + "}]";

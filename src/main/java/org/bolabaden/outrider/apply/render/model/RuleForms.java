@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
-import org.bolabaden.outrider.fleet.traefik.model.UnnamedHosts;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -27,7 +27,7 @@ public final class RuleForms {
     /** The forms for a Traefik whose API has never answered. */
     public static final RuleForms UNKNOWN = new RuleForms(List.of(), Optional.empty());
 
-    private static final String INHERITED = UnnamedHosts.placeholder("inherited");
+    private static final String INHERITED = HostHidingRuleRewriter.placeholder("inherited");
 
     private final Map<String, Place> entryPoints = new HashMap<>();
     private final boolean checksByRouter;
@@ -177,7 +177,7 @@ public final class RuleForms {
     }
 
     private static String placeholder(String options) {
-        return UnnamedHosts.placeholder(
+        return HostHidingRuleRewriter.placeholder(
                 options.equals(TlsOptions.DEFAULT) ? options : "options-" + Integer.toHexString(options.hashCode()));
     }
 

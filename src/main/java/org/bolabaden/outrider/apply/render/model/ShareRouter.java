@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerHandling.Order;
@@ -60,12 +60,13 @@ public record ShareRouter(int priority, String to, List<String> urls) {
                             .toList());
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
-        String meanwhile = HopNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
+        String meanwhile = HopBackendNames.ofNode(twins.getFirst().backend().node(), variant.scheme(), route.http2());
         return forwarding
                 .listener()
                 .map(listener -> new ShareRouter(
                         priority,
-                        HopNames.request(listener.key(), meanwhile, HopNames.ofShare(service, variant.scheme())),
+                        HopBackendNames.request(
+                                listener.key(), meanwhile, HopBackendNames.ofShare(service, variant.scheme())),
                         List.of(listener.url().toString())))
                 .orElse(NONE);
     }

@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 
 /**
@@ -28,13 +28,16 @@ public record StickyRouter(int priority, String ownCookie, String to) {
             return NONE;
         }
         // Until HAProxy has loaded the route's backend, a twin's node serves.
-        String meanwhile = HopNames.ofNode(variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
+        String meanwhile =
+                HopBackendNames.ofNode(variant.edges().keySet().iterator().next(), variant.scheme(), route.http2());
         return listener.own(variant.scheme())
                 .map(own -> new StickyRouter(
                         variant.above().getAsInt(),
                         HopModels.cookieName(service, route, variant) + "=" + HopModels.cookieValue(own, route.http2()),
-                        HopNames.request(
-                                listener.key(), meanwhile, HopNames.ofSessions(service.name(), variant.scheme()))))
+                        HopBackendNames.request(
+                                listener.key(),
+                                meanwhile,
+                                HopBackendNames.ofSessions(service.name(), variant.scheme()))))
                 .orElse(NONE);
     }
 

@@ -26,8 +26,8 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.observe.LastResult;
-import org.bolabaden.outrider.support.observe.LastResults;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.observe.MemoizedResults;
 import org.bolabaden.outrider.support.observe.Version;
 
 /** Makes the templates' {@link TemplateModel} of a plan. */
@@ -42,9 +42,9 @@ public final class TemplateModelBuilder {
 
     /** The models of the services in the last plan. */
     private record LastServices(
-            LastResults<ServiceName, SiteModel> sites, LastResults<ServiceName, ServiceModel> models) {
+            MemoizedResults<ServiceName, SiteModel> sites, MemoizedResults<ServiceName, ServiceModel> models) {
         LastServices() {
-            this(new LastResults<>(), new LastResults<>());
+            this(new MemoizedResults<>(), new MemoizedResults<>());
         }
     }
 
@@ -68,11 +68,11 @@ public final class TemplateModelBuilder {
      * call every public method of the model.
      */
     public static TemplateModel structureOf(TemplateModel model) {
-        return structureOf(model, new LastResults<>());
+        return structureOf(model, new MemoizedResults<>());
     }
 
     /** Returns the same, with the objects of the last call for the services that have not changed. */
-    public static TemplateModel structureOf(TemplateModel model, LastResults<String, ServiceModel> last) {
+    public static TemplateModel structureOf(TemplateModel model, MemoizedResults<String, ServiceModel> last) {
         last.begin(List.of());
         return model.structure(service -> last.of(service.name(), service, service::structure));
     }
@@ -91,7 +91,7 @@ public final class TemplateModelBuilder {
      * same plan.
      */
     public static final class Kept {
-        private final LastResult<Map<List<Object>, TemplateModel>> made = new LastResult<>();
+        private final MemoizedResult<Map<List<Object>, TemplateModel>> made = new MemoizedResult<>();
         private final Map<Proxy, LastServices> services = new ConcurrentHashMap<>();
     }
 

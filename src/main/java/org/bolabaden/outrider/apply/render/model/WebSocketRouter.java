@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 
 /**
@@ -26,10 +26,10 @@ public record WebSocketRouter(int priority, String url, String to) {
                         .map(own -> new WebSocketRouter(
                                 variant.above().getAsInt(),
                                 listener.url().toString(),
-                                HopNames.request(
+                                HopBackendNames.request(
                                         listener.key(),
-                                        HopNames.ofNode(own.node(), own.scheme(), false),
-                                        HopNames.ofWebSockets(service.name(), own.scheme())))))
+                                        HopBackendNames.ofNode(own.node(), own.scheme(), false),
+                                        HopBackendNames.ofWebSockets(service.name(), own.scheme())))))
                 .orElse(NONE);
     }
 

@@ -32,7 +32,7 @@ public final class Definitions {
      *
      * @param complete false if an unreadable file may define more
      */
-    Definitions(List<ProvidedFile> files, boolean complete) {
+    Definitions(List<DynamicConfigFile> files, boolean complete) {
         this(files, complete, Set.of());
     }
 
@@ -41,7 +41,7 @@ public final class Definitions {
      *
      * @param tolerated middlewares and TLS options that may be missing
      */
-    Definitions(List<ProvidedFile> files, boolean complete, Set<String> tolerated) {
+    Definitions(List<DynamicConfigFile> files, boolean complete, Set<String> tolerated) {
         this.complete = complete;
         this.tolerated = Set.copyOf(tolerated);
         for (Kind kind : Kind.values()) {
@@ -56,7 +56,7 @@ public final class Definitions {
     }
 
     /** The file, line and content of one definition. */
-    record Definition(ProvidedFile file, int line, Table table) {}
+    record Definition(DynamicConfigFile file, int line, Table table) {}
 
     /** Finds the definition that a reference ({@code name} or {@code name@file}) names, if these files have it. */
     Optional<Definition> find(Kind kind, String reference) {

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Kind;
  * makes it drop every router of every file beside it.
  *
  * <p>A candidate is read together with the other YAML files in and below its output's directory, as Traefik reads them.
- * It must be YAML of the shape that the running Traefik knows ({@code DynamicShapes}). Every element that it refers to
+ * It must be YAML of the shape that the running Traefik knows ({@code DynamicConfigSchema}). Every element that it refers to
  * must be defined, in it or beside it. No name of a router or a service may be in two files, because Traefik takes only
  * one of the two. Rules, URLs and regular expressions must be valid. A neighbouring file that cannot be checked (TOML,
  * Go templates) is no fault of the candidate: any name counts as defined in it.
@@ -94,18 +94,18 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     /** Checks the candidates, and reads the files beside them unless the caller has done so. */
     private List<String> ofAll(List<Candidate> ours, Optional<ProviderDirectory> alreadyRead) {
         Map<Path, FileFindings> findings = new LinkedHashMap<>();
-        List<ProvidedFile> readable = new ArrayList<>();
+        List<DynamicConfigFile> readable = new ArrayList<>();
         for (Candidate candidate : ours) {
             Path output = place(candidate);
             FileFindings own = new FileFindings(candidate.template().output());
             findings.put(output, own);
-            ProvidedFile.read(output, candidate.text(), own).ifPresent(readable::add);
+            DynamicConfigFile.read(output, candidate.text(), own).ifPresent(readable::add);
         }
         boolean allRead = readable.size() == ours.size();
         TraefikDialect currentDialect = dialect.get();
-        for (ProvidedFile file : readable) {
+        for (DynamicConfigFile file : readable) {
             FileFindings own = findings.getOrDefault(file.path(), new FileFindings(file.path()));
-            ShapeCheck.check(file.root(), currentDialect.version(), own);
+            ValueTypeCheck.check(file.root(), currentDialect.version(), own);
             // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
             if (own.lines().isEmpty()) {
                 ProviderDirectory siblings =
@@ -134,8 +134,8 @@ public final class DynamicConfigurationCheck implements OutputCheck {
 
     private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
         FileFindings findings = new FileFindings(file);
-        ProvidedFile.read(file, text, findings).ifPresent(read -> {
-            ShapeCheck.check(read.root(), dialect.version(), findings);
+        DynamicConfigFile.read(file, text, findings).ifPresent(read -> {
+            ValueTypeCheck.check(read.root(), dialect.version(), findings);
             if (findings.lines().isEmpty()) {
                 new DynamicConfigurationCheck()
                         .judge(read, new ProviderDirectory(List.of(), true), true, dialect, findings);
@@ -156,10 +156,10 @@ public final class DynamicConfigurationCheck implements OutputCheck {
 
     private static Set<String> names(String text) {
         Set<String> names = new LinkedHashSet<>();
-        if (ProvidedFile.isTemplated(text)) {
+        if (DynamicConfigFile.isTemplated(text)) {
             names.add("the output of its Go templates ('{{')");
         }
-        ProvidedFile.read(Path.of(""), text, new FileFindings(Path.of(""))).ifPresent(file -> {
+        DynamicConfigFile.read(Path.of(""), text, new FileFindings(Path.of(""))).ifPresent(file -> {
             for (Kind kind : Kind.values()) {
                 file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
             }
@@ -182,23 +182,23 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     }
 
     private void judge(
-            ProvidedFile file,
+            DynamicConfigFile file,
             ProviderDirectory siblings,
             boolean complete,
             TraefikDialect dialect,
             FileFindings findings) {
-        List<ProvidedFile> all = new ArrayList<>(List.of(file));
+        List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
         Definitions definitions = new Definitions(all, complete, named.get());
-        HttpCheck.check(file, definitions, parents(all), dialect, findings);
-        StreamCheck.check(file, definitions, findings);
+        HttpSectionCheck.check(file, definitions, parents(all), dialect, findings);
+        TcpUdpSectionCheck.check(file, definitions, findings);
         duplicates(file, new Definitions(siblings.files(), true), findings);
     }
 
     /** Returns the routers that other routers name as their parent. These need no service. */
-    private static Set<String> parents(List<ProvidedFile> files) {
+    private static Set<String> parents(List<DynamicConfigFile> files) {
         Set<String> parents = new HashSet<>();
-        files.forEach(file -> HttpCheck.each(
+        files.forEach(file -> HttpSectionCheck.each(
                 file,
                 Kind.HTTP_ROUTER,
                 (name, line, router) -> router.scalars("parentRefs")
@@ -206,7 +206,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         return parents;
     }
 
-    private static void duplicates(ProvidedFile file, Definitions others, FileFindings findings) {
+    private static void duplicates(DynamicConfigFile file, Definitions others, FileFindings findings) {
         for (Kind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.GoRegex;
 import org.bolabaden.outrider.fleet.traefik.model.Kind;
 
 /** Checks the references and values of an HTTP middleware. */
-record MiddlewareCheck(References references, FileFindings findings) {
+record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings) {
     private static final Map<String, List<String>> REGEXES = Map.of(
             "redirectRegex", List.of("regex"),
             "replacePathRegex", List.of("regex"),

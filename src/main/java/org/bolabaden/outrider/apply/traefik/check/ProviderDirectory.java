@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.files.FileContent;
  * @param files the readable files; for an output that is about to be written, its new content
  * @param complete false if an unreadable file may define more
  */
-record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
+record ProviderDirectory(List<DynamicConfigFile> files, boolean complete) {
     ProviderDirectory {
         files = List.copyOf(files);
     }
@@ -33,9 +33,9 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
      * @param candidates the new content of the outputs that are about to be written, this file among them
      * @param outputs the files that are about to be replaced, whose present content is ignored
      */
-    static ProviderDirectory of(Path file, List<ProvidedFile> candidates, Set<Path> outputs) {
+    static ProviderDirectory of(Path file, List<DynamicConfigFile> candidates, Set<Path> outputs) {
         Path directory = Optional.ofNullable(file.getParent()).orElse(file);
-        List<ProvidedFile> files = new ArrayList<>(candidates.stream()
+        List<DynamicConfigFile> files = new ArrayList<>(candidates.stream()
                 .filter(other -> !other.path().equals(file) && other.path().startsWith(directory))
                 .toList());
         boolean complete = true;
@@ -64,7 +64,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         }
     }
 
-    private static boolean add(Path path, List<ProvidedFile> files) throws IOException {
+    private static boolean add(Path path, List<DynamicConfigFile> files) throws IOException {
         if (path.toString().toLowerCase(Locale.ROOT).endsWith(".toml")) {
             return false;
         }
@@ -72,7 +72,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
                 .newDecoder()
                 .decode(ByteBuffer.wrap(FileContent.of(path).bytes()))
                 .toString();
-        Optional<ProvidedFile> read = ProvidedFile.read(path, text, new FileFindings(path));
+        Optional<DynamicConfigFile> read = DynamicConfigFile.read(path, text, new FileFindings(path));
         read.ifPresent(files::add);
         return read.isPresent();
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.observe.QuotableText;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
 
@@ -34,7 +34,8 @@ sealed interface Value {
 
         /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
-            return "'" + PrintableText.line(ProgramOutput.ofAny().shown(RuleRedactor.of(text)), LONGEST_SHOWN) + "'";
+            return "'" + PrintableText.line(ProgramOutputRedactor.ofAny().shown(RuleRedactor.of(text)), LONGEST_SHOWN)
+                    + "'";
         }
     }
 

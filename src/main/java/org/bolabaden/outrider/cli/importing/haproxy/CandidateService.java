@@ -70,7 +70,7 @@ record CandidateService(String host, String path, RequestHandling meant, Request
                 HaproxyFile.place(name, file, line), frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name, reach);
         draft.pool = name;
         draft.adopt(fate.draft());
-        JsonNode stripped = draft.keys.remove(RuleKeys.STRIPPED);
+        JsonNode stripped = draft.keys.remove(RuleEffectConverter.STRIPPED);
         if (stripped != null && reach.paths().equals(List.of(stripped.asText()))) {
             draft.keys.put("strip_path", true);
         } else if (stripped != null) {

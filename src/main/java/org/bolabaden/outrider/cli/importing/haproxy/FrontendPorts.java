@@ -15,15 +15,15 @@ import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Stage;
  */
 final class FrontendPorts {
     private final List<HaproxyListener> listeners;
-    private final Function<String, Optional<HaproxyProxy>> backends;
-    private final Map<List<RequestWalk>, RequestHandling> fates = new HashMap<>();
+    private final Function<String, Optional<ParsedProxySection>> backends;
+    private final Map<List<RequestSimulation>, RequestHandling> fates = new HashMap<>();
 
     /**
      * Creates the model of how HAProxy routes the requests that arrive at the given frontend ports.
      *
      * @param listeners a single port, or the port with TLS and then the plain one
      */
-    FrontendPorts(List<HaproxyListener> listeners, Function<String, Optional<HaproxyProxy>> backends) {
+    FrontendPorts(List<HaproxyListener> listeners, Function<String, Optional<ParsedProxySection>> backends) {
         this.listeners = listeners;
         this.backends = backends;
     }
@@ -58,8 +58,8 @@ final class FrontendPorts {
                 this::fate);
     }
 
-    private RequestWalk walk(HaproxyListener listener, List<HaproxyRule> rules, String host, String path) {
-        return RequestWalk.of(
+    private RequestSimulation walk(HaproxyListener listener, List<HaproxyRule> rules, String host, String path) {
+        return RequestSimulation.of(
                 new SampleRequest(host, path, listener.tls()),
                 rules,
                 name -> backends.apply(name)
@@ -71,7 +71,7 @@ final class FrontendPorts {
                         .orElse(List.of()));
     }
 
-    private RequestHandling fate(List<RequestWalk> walks) {
+    private RequestHandling fate(List<RequestSimulation> walks) {
         RequestHandling fate = RequestHandling.of(walks.getFirst(), first(), backends);
         return walks.size() == 1
                 ? fate

@@ -23,7 +23,7 @@ public final class HaproxyFile {
     private final String file;
     private final List<ProxySection> sections;
     private final Map<String, ProxySection> backends = new HashMap<>();
-    private final Map<List<Object>, HaproxyProxy> proxies = new HashMap<>();
+    private final Map<List<Object>, ParsedProxySection> proxies = new HashMap<>();
     private final List<Finding> found = new ArrayList<>();
 
     public HaproxyFile(String file, List<ProxySection> sections) {
@@ -57,11 +57,11 @@ public final class HaproxyFile {
         return found;
     }
 
-    private HaproxyProxy proxy(ProxySection section, boolean http) {
-        return proxies.computeIfAbsent(List.of(section.number(), http), _ -> HaproxyProxy.of(section, http));
+    private ParsedProxySection proxy(ProxySection section, boolean http) {
+        return proxies.computeIfAbsent(List.of(section.number(), http), _ -> ParsedProxySection.of(section, http));
     }
 
-    private Optional<HaproxyProxy> backend(String name, boolean http) {
+    private Optional<ParsedProxySection> backend(String name, boolean http) {
         return Optional.ofNullable(backends.get(name)).map(section -> proxy(section, http));
     }
 
@@ -124,7 +124,7 @@ public final class HaproxyFile {
         if (section.isDisabled()) {
             return Optional.of("it is disabled");
         }
-        HaproxyProxy proxy = proxy(section, section.isHttp());
+        ParsedProxySection proxy = proxy(section, section.isHttp());
         if (!section.all("server").isEmpty() || !section.isFrontend()) {
             return pools.contains(section.name())
                     ? Optional.empty()

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
  * @param draft the services.yaml keys and comments for every service that is imported from this port
  */
 record HaproxyListener(
-        HaproxyProxy frontend, Line line, int port, boolean tls, boolean everywhere, ServiceDraft draft) {
+        ParsedProxySection frontend, Line line, int port, boolean tls, boolean everywhere, ServiceDraft draft) {
     private static final Pattern FLAGS = Pattern.compile(
             "ssl|v4v6|v6only|tfo|defer-accept|transparent|allow-0rtt|prefer-client-ciphers|(no|force)-(sslv3|tlsv1\\d|tls-tickets)");
     private static final Pattern WITH_VALUE = Pattern.compile(
@@ -26,7 +26,7 @@ record HaproxyListener(
     private static final Pattern EVERYWHERE = Pattern.compile("((ipv|quic)[46]@)?(\\*|0\\.0\\.0\\.0|::|\\[::])?:[^:]*");
 
     /** Returns the ports of a frontend. Several binds of one port are merged. */
-    static List<HaproxyListener> of(HaproxyProxy frontend) {
+    static List<HaproxyListener> of(ParsedProxySection frontend) {
         Map<List<Object>, HaproxyListener> listeners = new LinkedHashMap<>();
         for (Line line : frontend.binds()) {
             for (String address : line.word(1).split(",", -1)) {
@@ -43,7 +43,7 @@ record HaproxyListener(
         return List.copyOf(listeners.values());
     }
 
-    private static HaproxyListener of(HaproxyProxy frontend, Line line, String address) {
+    private static HaproxyListener of(ParsedProxySection frontend, Line line, String address) {
         LineOptions options = LineOptions.of(line.words().stream().skip(2), FLAGS, WITH_VALUE);
         boolean http = frontend.section().isHttp();
         boolean tls = line.words().contains("ssl");

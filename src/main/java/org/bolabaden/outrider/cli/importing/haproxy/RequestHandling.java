@@ -21,10 +21,10 @@ record RequestHandling(Optional<Line> line, String backend, boolean toHttps, Ser
      * @param backends gives the backend of each name, if the file has it and it is not disabled
      */
     static RequestHandling of(
-            RequestWalk walk, HaproxyListener listener, Function<String, Optional<HaproxyProxy>> backends) {
+            RequestSimulation walk, HaproxyListener listener, Function<String, Optional<ParsedProxySection>> backends) {
         ServiceDraft draft = ServiceDraft.part();
         Optional<Line> line = walk.end().map(HaproxyRule::line);
-        Optional<HaproxyProxy> backend = walk.backend()
+        Optional<ParsedProxySection> backend = walk.backend()
                 .flatMap(backends)
                 .filter(one -> !one.asBackend().backends.isEmpty());
         if (backend.isEmpty()) {
@@ -40,13 +40,13 @@ record RequestHandling(Optional<Line> line, String backend, boolean toHttps, Ser
                         listener.frontend().asFrontend(),
                         backend.get().asBackend())
                 .forEach(draft::adopt);
-        RuleKeys keys = new RuleKeys(listener, draft);
+        RuleEffectConverter keys = new RuleEffectConverter(listener, draft);
         walk.end().ifPresent(keys::route);
         walk.steps().forEach(keys::say);
         return new RequestHandling(line, backend.get().section().name(), false, draft);
     }
 
-    private static void explain(RequestWalk walk, ServiceDraft draft) {
+    private static void explain(RequestSimulation walk, ServiceDraft draft) {
         walk.end()
                 .map(rule -> rule.line()
                         + switch (rule.action()) {

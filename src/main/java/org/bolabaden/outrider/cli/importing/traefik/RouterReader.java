@@ -25,14 +25,14 @@ final class RouterReader {
     // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
-    private final TraefikSetUp setUp;
+    private final MergedTraefikSources setUp;
     private final Router router;
     private final boolean tcp;
     private final List<RouterEntryPoint> entrances;
     private final ServiceDraft draft;
     private final UnreadKeys keys;
 
-    private RouterReader(TraefikSetUp setUp, Router router, String from, RuleHosts reach) {
+    private RouterReader(MergedTraefikSources setUp, Router router, String from, RuleHosts reach) {
         this.setUp = setUp;
         this.router = router;
         this.tcp = router.protocol() == Protocol.TCP;
@@ -42,7 +42,7 @@ final class RouterReader {
         this.keys = UnreadKeys.ofElement(router.definition());
     }
 
-    static Route read(TraefikSetUp setUp, TraefikSource source, Router router) {
+    static Route read(MergedTraefikSources setUp, TraefikSource source, Router router) {
         RouterRule rule = RouterRule.of(router);
         RouterReader reader = new RouterReader(setUp, router, source.origin().apply(router.shortName()), rule.reach());
         Optional<String> leftOut = reader.convert();
@@ -72,7 +72,7 @@ final class RouterReader {
 
     private Optional<String> redirect() {
         return !entrances.getFirst().tls()
-                        && passages().getFirst().middlewares().stream().anyMatch(MiddlewareKeys::sendsToHttps)
+                        && passages().getFirst().middlewares().stream().anyMatch(MiddlewareConverter::sendsToHttps)
                 ? Optional.of("it only redirects HTTP to HTTPS, which Outrider does for every service")
                 : Optional.empty();
     }
@@ -88,7 +88,7 @@ final class RouterReader {
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
         List<RequestChain> passages = passages();
         List<Middleware> middlewares = passages.getFirst().middlewares();
-        new MiddlewareKeys(setUp, draft).say(middlewares);
+        new MiddlewareConverter(setUp, draft).say(middlewares);
         if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
             draft.close("the middlewares that only some of its services have");
         }
@@ -98,15 +98,15 @@ final class RouterReader {
         Optional<EntryPoint> entryPoint = entrances.stream()
                 .findFirst()
                 .map(first -> setUp.settings.entryPoints().get(first.entryPoint()));
-        entryPoint.ifPresent(known -> EntryPointKeys.say(known, draft));
+        entryPoint.ifPresent(known -> LostEntryPointSettings.say(known, draft));
         entrances.stream().findFirst().ifPresent(this::entrance);
         tls(!tcp && router.tlsOptions().isEmpty() ? entryPoint : Optional.empty());
         keys.rest().forEach(key -> draft.close("the key " + key + " of its router"));
-        Optional<String> leftOut = new BalancerKeys(setUp, draft).say(router);
-        if (leftOut.isPresent() && draft.backends.isEmpty() && !BalancerKeys.hasServers(passages)) {
+        Optional<String> leftOut = new LoadBalancerConverter(setUp, draft).say(router);
+        if (leftOut.isPresent() && draft.backends.isEmpty() && !LoadBalancerConverter.hasServers(passages)) {
             draft.close("the middleware or internal service that responds instead of a backend server");
         }
-        if (middlewares.stream().anyMatch(MiddlewareKeys::sendsToHttps)
+        if (middlewares.stream().anyMatch(MiddlewareConverter::sendsToHttps)
                 && entrances.stream().noneMatch(RouterEntryPoint::tls)) {
             draft.close("its redirect to HTTPS");
         }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.cli.importing.draft.Finding;
 import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
 import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
-import org.bolabaden.outrider.config.registry.load.RegistryText;
+import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -45,11 +45,11 @@ public final class TraefikImport {
                 .map(Router::name)
                 .collect(Collectors.toSet());
         TraefikSource api = running.source(names);
-        TraefikSetUp setUp = new TraefikSetUp(settings, written, api);
+        MergedTraefikSources setUp = new MergedTraefikSources(settings, written, api);
         List<Route> routes = placed(Stream.concat(written.stream(), Stream.of(api))
                 .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
                 .toList());
-        RouteOrder.compare(routes);
+        RoutePrecedenceCheck.compare(routes);
         List<Finding> found = new ArrayList<>();
         for (Route route : routes) {
             unread.forEach(route.draft()::close);
@@ -122,7 +122,7 @@ public final class TraefikImport {
         if (draft.isTcp()) {
             keys.put("port", 1);
         }
-        return RegistryText.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
+        return RegistryTextValidator.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
     private static Finding leftOut(Route route) {

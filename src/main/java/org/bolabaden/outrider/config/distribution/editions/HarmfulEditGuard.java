@@ -11,8 +11,8 @@ import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.running.ChangeGuard;
-import org.bolabaden.outrider.config.registry.running.HeldChange;
 import org.bolabaden.outrider.config.registry.running.NodeListGuard;
+import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -27,7 +27,7 @@ public record HarmfulEditGuard(RegistryReplica replica, BooleanSupplier byPeers,
         implements ChangeGuard {
 
     @Override
-    public Optional<HeldChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh) {
+    public Optional<SuspiciousChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh) {
         NodeListGuard nodes = new NodeListGuard(known.get(), before, after);
         if (!byPeers.getAsBoolean()) {
             return nodes.suspect();
@@ -41,17 +41,17 @@ public record HarmfulEditGuard(RegistryReplica replica, BooleanSupplier byPeers,
                 .or(() -> oldFile(nodes, fresh));
     }
 
-    private static Optional<HeldChange> dropsSelf(NodeListGuard nodes, NodeName self) {
+    private static Optional<SuspiciousChange> dropsSelf(NodeListGuard nodes, NodeName self) {
         return nodes.known().isFleet() && nodes.dropped().contains(self)
-                ? Optional.of(new HeldChange("removes this node", "it lacks this node, " + self))
+                ? Optional.of(new SuspiciousChange("removes this node", "it lacks this node, " + self))
                 : Optional.empty();
     }
 
-    private Optional<HeldChange> oldFile(NodeListGuard nodes, boolean fresh) {
+    private Optional<SuspiciousChange> oldFile(NodeListGuard nodes, boolean fresh) {
         return replica.lineage()
                 .ancestorWith(nodes.after().version())
                 .flatMap(old -> harm(nodes, old, fresh))
-                .map(harm -> new HeldChange(
+                .map(harm -> new SuspiciousChange(
                         "brings an old services.yaml back", "these files match an earlier version, and they " + harm));
     }
 

@@ -158,16 +158,16 @@ public final class RegistryReplica {
      * Replaces the registry's files by the version that was accepted from a peer. Returns empty if there is none, or it
      * has already been written.
      */
-    Optional<Replacement> finish(NodeSettings settings) throws IOException {
+    Optional<RegistryReplaceResult> finish(NodeSettings settings) throws IOException {
         Optional<RegistryVersionFiles> own = read(held);
         Optional<RegistryVersionFiles> next = read(incoming)
                 .filter(one ->
                         own.isPresent() && one.edition().replaces(own.get().edition()));
-        Optional<Replacement> done = Optional.empty();
+        Optional<RegistryReplaceResult> done = Optional.empty();
         if (next.isPresent()) {
             RegistryVersionFiles before = own.orElseThrow();
             RegistryVersionWriter writer = new RegistryVersionWriter(base(settings));
-            done = Optional.of(new Replacement(
+            done = Optional.of(new RegistryReplaceResult(
                     before.edition(),
                     next.get().edition(),
                     next.get().descendsFrom(before.edition()),

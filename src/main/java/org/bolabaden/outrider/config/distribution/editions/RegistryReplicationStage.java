@@ -194,14 +194,15 @@ public final class RegistryReplicationStage implements Stage {
 
     private boolean write() {
         try {
-            Optional<Replacement> done = replica.finish(registry.running().settings());
+            Optional<RegistryReplaceResult> done =
+                    replica.finish(registry.running().settings());
             done.filter(one -> !one.from().version().equals(one.to().version())).ifPresent(one -> {
                 events.emit(Event.info("registry_fetched")
                         .change(one.from().version(), one.to().version())
                         .reason(one.reason()));
                 reportReturn(one.from());
             });
-            return done.filter(Replacement::descends).isPresent();
+            return done.filter(RegistryReplaceResult::descends).isPresent();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** How a backend is checked, and how often. A new kind of check is one more permitted record. */
 public sealed interface Check {
@@ -24,7 +24,7 @@ public sealed interface Check {
     }
 
     /** Returns the check's TLS settings, or empty for the default of its kind. */
-    default Optional<CheckTls> tls() {
+    default Optional<HealthCheckTlsSettings> tls() {
         return Optional.empty();
     }
 
@@ -125,7 +125,12 @@ public sealed interface Check {
      * @param tls the TLS settings; empty for those of the traffic
      * @param version the HTTP version
      */
-    record Http(Common common, Request request, Expectation expect, Optional<CheckTls> tls, HttpVersion version)
+    record Http(
+            Common common,
+            Request request,
+            Expectation expect,
+            Optional<HealthCheckTlsSettings> tls,
+            HttpVersion version)
             implements Check {
         /**
          * The request of an HTTP check.
@@ -231,7 +236,11 @@ public sealed interface Check {
      * @param expect what the response must have; if empty, any response to the sent bytes passes
      * @param tls the TLS settings; empty for no TLS
      */
-    record Tcp(Common common, Optional<EscapedBytes> send, Optional<TcpExpectation> expect, Optional<CheckTls> tls)
+    record Tcp(
+            Common common,
+            Optional<EscapedBytes> send,
+            Optional<TcpExpectation> expect,
+            Optional<HealthCheckTlsSettings> tls)
             implements Check {
         /** Creates a check that only connects to the host and port that get the traffic. */
         public Tcp(Schedule schedule) {
@@ -246,7 +255,7 @@ public sealed interface Check {
      * @param minValidity how long the certificate must remain valid; zero or more
      * @param tls the TLS settings; if empty, the certificate is verified as for the traffic
      */
-    record Tls(Common common, Duration minValidity, Optional<CheckTls> tls) implements Check {}
+    record Tls(Common common, Duration minValidity, Optional<HealthCheckTlsSettings> tls) implements Check {}
 
     /**
      * Several checks that run at the same time, each with its own timeout.
@@ -283,7 +292,8 @@ public sealed interface Check {
      * @param host the authority (and TLS server name); empty: the service's name, or the URL's host
      * @param tls the TLS settings; empty for those of the traffic
      */
-    record Grpc(Common common, String service, Optional<String> host, Optional<CheckTls> tls) implements Check {
+    record Grpc(Common common, String service, Optional<String> host, Optional<HealthCheckTlsSettings> tls)
+            implements Check {
         public Grpc {
             host.ifPresent(HostName::requireValid);
         }
@@ -364,7 +374,7 @@ public sealed interface Check {
             Optional<Role> role,
             Optional<Duration> maxLag,
             Optional<Login> login,
-            Optional<CheckTls> tls)
+            Optional<HealthCheckTlsSettings> tls)
             implements Check {
         /** The role that a check can require of a Redis server. */
         public enum Role implements LowerCaseEnum {

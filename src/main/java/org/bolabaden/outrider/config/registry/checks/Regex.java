@@ -28,7 +28,7 @@ public record Regex(String text) {
             throw new ValueLimitException("the expression is too large with its repeats written out, expected at most "
                     + RegexSize.MAX + " steps; write + or * in place of a count such as {1000}");
         }
-        if (RegexFolding.isEndless(text)) {
+        if (RegexCompileHangGuard.isEndless(text)) {
             throw new ValueLimitException(
                     "(?i) cannot be used with the letters U+1C80 to U+1C88, expected a range without them, or no (?i)");
         }

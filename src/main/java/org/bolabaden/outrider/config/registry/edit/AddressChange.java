@@ -23,7 +23,7 @@ public record AddressChange(String from, String to) {
 
     /** Returns the text with the new address in each of those values. Comments and all other characters stay. */
     public String in(String file) {
-        return new YamlText(file)
+        return new YamlTextEditor(file)
                 .withScalars(AddressChange::namesANode, this::inValue)
                 .text();
     }

@@ -103,7 +103,7 @@ public final class RegistryEdit {
         }
         for (boolean withNodes : new boolean[] {false, true}) {
             for (Map.Entry<String, String> file : texts.entrySet()) {
-                if (NodeLines.listsNodes(file.getValue()) == withNodes) {
+                if (NodeReferences.listsNodes(file.getValue()) == withNodes) {
                     write(file.getKey(), file.getValue());
                 }
             }

@@ -50,7 +50,7 @@ public final class SettingsDiff {
     }
 
     private static List<Line> values(String text) {
-        return new YamlText(text)
+        return new YamlTextEditor(text)
                 .entries().stream()
                         .filter(entry -> !(entry.value() instanceof CollectionNode<?> all)
                                 || all.getValue().isEmpty())

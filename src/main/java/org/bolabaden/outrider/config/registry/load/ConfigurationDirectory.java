@@ -17,21 +17,21 @@ import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
 import org.bolabaden.outrider.config.registry.load.services.SyncTempFiles;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
-import org.bolabaden.outrider.config.registry.load.settings.TemplateOutputs;
+import org.bolabaden.outrider.config.registry.load.settings.OutputPathConflictCheck;
 import org.bolabaden.outrider.config.registry.load.settings.WatcherSchema;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.EnvironmentOverlay;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
-import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.UnrelatedFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.files.DirectoryListing;
@@ -264,7 +264,7 @@ public final class ConfigurationDirectory {
                 : SourceFile.read(path, mistakes)
                         .flatMap(file -> settings(file, nothing, mistakes))
                         .orElse(nothing);
-        TemplateOutputs.check(written, directory, mistakes);
+        OutputPathConflictCheck.check(written, directory, mistakes);
         return WatcherSchema.FORM
                 .decode(
                         new EnvironmentOverlay(environment).over(written, WatcherSchema.FORM),
@@ -294,7 +294,7 @@ public final class ConfigurationDirectory {
     /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
     private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, ErrorCollector mistakes) {
         Optional<Yaml> tree = new YamlReader(mistakes, KnownKeys::has).read(file);
-        if (tree.filter(read -> ForeignFile.is(read, form)).isEmpty()) {
+        if (tree.filter(read -> UnrelatedFileDetector.is(read, form)).isEmpty()) {
             return tree;
         }
         mistakes.add(SourcePosition.startOf(file.path()), "has no key that belongs here, expected " + form.expected());
@@ -342,7 +342,7 @@ public final class ConfigurationDirectory {
         return new RegistryLoader(
                 origin,
                 source,
-                new FileContext(directory, KnownKeys::has, Optional.of(new RegistryLimits(settings.rights()))),
+                new FileContext(directory, KnownKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
                 new RegistryAssembly(settings, mistakes),
                 earlier,
                 mistakes);

@@ -21,15 +21,15 @@ import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.RawRegistry;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
-import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.FileContext;
-import org.bolabaden.outrider.config.registry.yaml.ForeignFile;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
+import org.bolabaden.outrider.config.registry.yaml.UnrelatedFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
 import org.bolabaden.outrider.support.observe.QuotableText;
@@ -97,7 +97,7 @@ public final class RegistryLoader {
 
     /** Returns what the next load can use of this one, which has made that registry. */
     RegistryLoadCache forNextLoad(Registry made) {
-        return new RegistryLoadCache(context.limits().map(RegistryLimits::rights), files, made.services());
+        return new RegistryLoadCache(context.limits().map(RegistryRightsCheck::rights), files, made.services());
     }
 
     /** Every file that was read or looked for, and every directory where a further one could match. */
@@ -163,8 +163,9 @@ public final class RegistryLoader {
         values += tree.map(Yaml::size).orElse(0);
         if (!own.none()
                 && (included
-                        ? ForeignFile.isNoPartOf(form, source, tree)
-                        : tree.filter(read -> ForeignFile.is(read, form)).isPresent())) {
+                        ? UnrelatedFileDetector.isNoPartOf(form, source, tree)
+                        : tree.filter(read -> UnrelatedFileDetector.is(read, form))
+                                .isPresent())) {
             mistakes.add(
                     SourcePosition.startOf(source.path()),
                     "cannot be included in services.yaml, expected " + form.expected()

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.support.files.FileEvents;
+import org.bolabaden.outrider.support.files.FileChangeWaiter;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -45,7 +45,7 @@ public final class RegistryWatcher implements Stage {
     private final Worker worker;
     private final EventSink events;
     private final BooleanSupplier requested;
-    private volatile Optional<FileEvents> hints = Optional.empty();
+    private volatile Optional<FileChangeWaiter> hints = Optional.empty();
 
     // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
     // reports a change.
@@ -110,7 +110,7 @@ public final class RegistryWatcher implements Stage {
     @Override
     public void start() {
         atStart = present(poll());
-        hints = FileEvents.open();
+        hints = FileChangeWaiter.open();
         worker.start();
     }
 
@@ -123,7 +123,7 @@ public final class RegistryWatcher implements Stage {
     @Override
     public void close() {
         worker.stop(Duration.ZERO);
-        hints.ifPresent(FileEvents::close);
+        hints.ifPresent(FileChangeWaiter::close);
         worker.close();
     }
 

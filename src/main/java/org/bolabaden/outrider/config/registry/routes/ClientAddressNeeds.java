@@ -31,6 +31,6 @@ public record ClientAddressNeeds(List<String> allowed, boolean ownerOnly, boolea
      * the client's address itself, else the route's allowed ranges, or "" if there are none.
      */
     public String ticket() {
-        return ownerOnly ? Hops.OF_NODE : Hops.list(allowed);
+        return ownerOnly ? HopHeaders.OF_NODE : HopHeaders.list(allowed);
     }
 }

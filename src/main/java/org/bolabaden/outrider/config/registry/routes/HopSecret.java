@@ -26,12 +26,12 @@ public record HopSecret(String secret) {
         return text.matches("[0-9a-f]{32}") ? Optional.of(new HopSecret(text)) : Optional.empty();
     }
 
-    /** The value of {@link Hops#MARK}. */
+    /** The value of {@link HopHeaders#MARK}. */
     public String header() {
-        return Hops.MARK_PREFIX + secret;
+        return HopHeaders.MARK_PREFIX + secret;
     }
 
-    /** The value of {@link Hops#NODE}. Applications get it, so it tells nothing of the secret and opens nothing. */
+    /** The value of {@link HopHeaders#NODE}. Applications get it, so it tells nothing of the secret and opens nothing. */
     public String tag() {
         return HexFormat.of()
                 .formatHex(Sha256.digest().digest(secret.getBytes(StandardCharsets.US_ASCII)), 0, TAG_BYTES);

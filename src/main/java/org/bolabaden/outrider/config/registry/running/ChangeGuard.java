@@ -15,5 +15,5 @@ public interface ChangeGuard {
      *
      * @param fresh true if {@code before} took effect in this process some minutes ago at most, so that the change may be its undoing
      */
-    Optional<HeldChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh);
+    Optional<SuspiciousChange> suspect(NodeSettings settings, Registry before, Registry after, boolean fresh);
 }

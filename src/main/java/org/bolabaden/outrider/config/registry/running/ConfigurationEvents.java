@@ -96,7 +96,7 @@ final class ConfigurationEvents {
     }
 
     private Optional<Event> rolledBack(PinnedRegistry pinned, String from) {
-        LastGood to = pinned.lastGood();
+        LastGoodRegistry to = pinned.lastGood();
         String text = "rolled back to " + to + "; the next change to services.yaml ends the rollback";
         boolean known = rollback.equals(text);
         rollback = text;
@@ -134,7 +134,7 @@ final class ConfigurationEvents {
         return known ? Optional.empty() : Optional.of(event);
     }
 
-    private static Event lastGood(LastGood serves) {
+    private static Event lastGood(LastGoodRegistry serves) {
         return Event.warn("registry_last_good")
                 .change("none", serves.registry().version())
                 .reason("serving the last good services.yaml " + serves + " until the files can be used");

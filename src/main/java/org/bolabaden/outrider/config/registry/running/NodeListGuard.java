@@ -20,18 +20,18 @@ public record NodeListGuard(KnownNodes known, Registry before, Registry after) {
     private static final int MAX_NAMED = 5;
 
     /** Returns why the change is held: it drops half of the nodes or more, or gives a node an address that it does not have. */
-    public Optional<HeldChange> suspect() {
+    public Optional<SuspiciousChange> suspect() {
         List<NodeName> dropped = dropped();
         long nodes = machines().count();
         if (known.isFleet()
                 && !dropped.isEmpty()
                 && dropped.size() * 2L >= nodes
                 && after.nodes().size() < before.nodes().size()) {
-            return Optional.of(new HeldChange(
+            return Optional.of(new SuspiciousChange(
                     "removes most nodes",
                     "it lacks " + dropped.size() + " of " + nodes + " nodes (" + named(dropped) + ")"));
         }
-        return falseAddress().map(why -> new HeldChange("gives a node a wrong address", why));
+        return falseAddress().map(why -> new SuspiciousChange("gives a node a wrong address", why));
     }
 
     /** Returns the machines that the change takes out of the list. */

@@ -6,4 +6,4 @@ package org.bolabaden.outrider.config.registry.running;
  * @param lastGood what is served instead of the files
  * @param overrides the version of the files that it replaces; files of another version end the rollback
  */
-public record PinnedRegistry(LastGood lastGood, String overrides) {}
+public record PinnedRegistry(LastGoodRegistry lastGood, String overrides) {}

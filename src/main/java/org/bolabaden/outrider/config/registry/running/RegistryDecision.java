@@ -29,21 +29,21 @@ sealed interface RegistryDecision {
 
     /** An earlier registry stays in force instead of the files. */
     sealed interface Stay extends RegistryDecision {
-        LastGood stays();
+        LastGoodRegistry stays();
     }
 
     /** The files still have the version that an operator rolled back from. */
-    record RolledBack(LastGood stays) implements Stay {}
+    record RolledBack(LastGoodRegistry stays) implements Stay {}
 
     /**
      * The files are held back, because the change looks like an accident.
      *
      * @param version the version of the files
      */
-    record Hold(LastGood stays, String version, HeldChange change) implements Stay {}
+    record Hold(LastGoodRegistry stays, String version, SuspiciousChange change) implements Stay {}
 
     /** The files have mistakes. */
-    record Reject(LastGood stays, ConfigurationException mistakes) implements Stay {}
+    record Reject(LastGoodRegistry stays, ConfigurationException mistakes) implements Stay {}
 
     /**
      * Decides whether the files take effect.
@@ -57,11 +57,11 @@ sealed interface RegistryDecision {
     static RegistryDecision of(
             Reading reading,
             Optional<PinnedRegistry> pinned,
-            Supplier<Optional<LastGood>> before,
+            Supplier<Optional<LastGoodRegistry>> before,
             boolean force,
-            BiFunction<LastGood, Registry, Optional<HeldChange>> guard)
+            BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousChange>> guard)
             throws ConfigurationException {
-        Supplier<Optional<LastGood>> last =
+        Supplier<Optional<LastGoodRegistry>> last =
                 () -> pinned.map(PinnedRegistry::lastGood).or(before);
         return switch (reading) {
             case Reading.Broken broken -> new Reject(last.get().orElseThrow(broken::mistakes), broken.mistakes());
@@ -76,7 +76,9 @@ sealed interface RegistryDecision {
     }
 
     private static RegistryDecision guarded(
-            Reading.Good good, Optional<LastGood> before, BiFunction<LastGood, Registry, Optional<HeldChange>> guard) {
+            Reading.Good good,
+            Optional<LastGoodRegistry> before,
+            BiFunction<LastGoodRegistry, Registry, Optional<SuspiciousChange>> guard) {
         Registry registry = good.loaded().registry();
         return before.flatMap(
                         ran -> guard.apply(ran, registry).map(change -> new Hold(ran, registry.version(), change)))

@@ -117,7 +117,7 @@ public final class RegistryHistory {
      *
      * @param settings tell which node this is
      */
-    public Optional<LastGood> newest(NodeSettings settings) {
+    public Optional<LastGoodRegistry> newest(NodeSettings settings) {
         return readable().stream()
                 .flatMap(stored -> load(stored, settings).stream())
                 .findFirst();
@@ -203,11 +203,11 @@ public final class RegistryHistory {
         }
     }
 
-    private Optional<LastGood> load(Stored stored, NodeSettings settings) {
+    private Optional<LastGoodRegistry> load(Stored stored, NodeSettings settings) {
         try {
             Registry registry = files.registryOf(stored.at().resolve(stored.source()), settings);
             if (registry.version().equals(stored.version())) {
-                return Optional.of(new LastGood(registry, stored.since()));
+                return Optional.of(new LastGoodRegistry(registry, stored.since()));
             }
             warn(UNREADABLE, new IOException(stored.at() + " was changed"), "passing over it");
         } catch (ConfigurationException damaged) {

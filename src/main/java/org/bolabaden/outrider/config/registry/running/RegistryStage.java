@@ -46,7 +46,7 @@ public final class RegistryStage implements RetriedWrite {
     private final ToIntBiFunction<NodeSettings, Registry> labelled;
     private Optional<PinnedRegistry> lastPinned = Optional.empty();
     private volatile Configuration running;
-    private volatile Optional<HeldChange> holding = Optional.empty();
+    private volatile Optional<SuspiciousChange> holding = Optional.empty();
     private volatile String intended = "";
 
     /**
@@ -121,7 +121,7 @@ public final class RegistryStage implements RetriedWrite {
      */
     public synchronized Optional<Configuration> reload(boolean force) {
         Configuration before = running;
-        LastGood runs = new LastGood(before.registry(), before.at());
+        LastGoodRegistry runs = new LastGoodRegistry(before.registry(), before.at());
         try {
             Configuration now =
                     settle(readAnew(before.settings()), () -> Optional.of(runs), Optional.of(before), force);
@@ -142,7 +142,7 @@ public final class RegistryStage implements RetriedWrite {
     }
 
     /** Returns why the files are held back; empty if they are not. */
-    public Optional<HeldChange> heldChange() {
+    public Optional<SuspiciousChange> heldChange() {
         return holding;
     }
 
@@ -167,7 +167,7 @@ public final class RegistryStage implements RetriedWrite {
         }
     }
 
-    private Optional<LastGood> ranBefore(Reading reading) {
+    private Optional<LastGoodRegistry> ranBefore(Reading reading) {
         Optional<String> newest = history.generations().stream().findFirst().map(SavedRegistry::version);
         boolean same = reading instanceof Reading.Good good
                 && newest.equals(Optional.of(good.loaded().registry().version()));
@@ -177,7 +177,10 @@ public final class RegistryStage implements RetriedWrite {
     }
 
     private Configuration settle(
-            Reading reading, Supplier<Optional<LastGood>> before, Optional<Configuration> present, boolean force)
+            Reading reading,
+            Supplier<Optional<LastGoodRegistry>> before,
+            Optional<Configuration> present,
+            boolean force)
             throws ConfigurationException {
         Optional<PinnedRegistry> pinned = pinned(reading.settings());
         RegistryDecision decision = RegistryDecision.of(
@@ -206,12 +209,13 @@ public final class RegistryStage implements RetriedWrite {
         };
     }
 
-    private Optional<HeldChange> massRemoval(NodeSettings settings, Registry ran, Registry next) {
+    private Optional<SuspiciousChange> massRemoval(NodeSettings settings, Registry ran, Registry next) {
         return MassRemovalGuard.suspect(ran, next, () -> labelled.applyAsInt(settings, next))
-                .map(HeldChange::of);
+                .map(SuspiciousChange::of);
     }
 
-    private Optional<HeldChange> suspect(NodeSettings settings, LastGood ran, Registry next, boolean runs) {
+    private Optional<SuspiciousChange> suspect(
+            NodeSettings settings, LastGoodRegistry ran, Registry next, boolean runs) {
         if (ran.registry().version().equals(next.version()) || intention(next).isNoted()) {
             return Optional.empty();
         }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * This node's settings: watcher.yaml, overridden by the environment, with all defaults filled in.
@@ -75,14 +75,14 @@ public record NodeSettings(
      * Returns the client certificate that this node presents to other sidecars, and that commands present to this
      * sidecar.
      */
-    public Optional<CheckTls.Credentials> clientCredentials() {
+    public Optional<HealthCheckTlsSettings.Credentials> clientCredentials() {
         return peers.credentials().or(() -> api.tls().map(ApiTls::own));
     }
 
     /** Returns the files with the authorities that the operator has named for the certificates of sites. */
     public List<Path> caFilesOfSites() {
         return Stream.of(
-                        healthChecks.frontDoor().flatMap(FrontDoorRules::caFile),
+                        healthChecks.frontDoor().flatMap(SiteProbeSettings::caFile),
                         discovery.flatMap(DiscoverySettings::caFile),
                         certificates.flatMap(CertificateSettings::caFile))
                 .flatMap(Optional::stream)
@@ -155,7 +155,7 @@ public record NodeSettings(
             boolean passive,
             HealthRules judgement,
             PoolRules pool,
-            Optional<FrontDoorRules> frontDoor) {
+            Optional<SiteProbeSettings> frontDoor) {
         public static final HealthChecks DEFAULT = new HealthChecks(
                 new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)),
                 3,
@@ -166,7 +166,7 @@ public record NodeSettings(
                 true,
                 HealthRules.DEFAULT,
                 PoolRules.DEFAULT,
-                Optional.of(FrontDoorRules.DEFAULT));
+                Optional.of(SiteProbeSettings.DEFAULT));
 
         /**
          * Returns the interval of the quick checks of a backend that is suspected to be down. It is so short that
@@ -340,7 +340,7 @@ public record NodeSettings(
      * @param own the server certificate
      * @param clientCa the CAs of the client certificates that are accepted; empty if clients need no certificate
      */
-    public record ApiTls(CheckTls.Credentials own, Optional<Path> clientCa) {}
+    public record ApiTls(HealthCheckTlsSettings.Credentials own, Optional<Path> clientCa) {}
 
     /**
      * The settings for talking to the other sidecars.
@@ -358,7 +358,7 @@ public record NodeSettings(
             Duration interval,
             Optional<Path> tokenFile,
             Optional<Path> caFile,
-            Optional<CheckTls.Credentials> credentials,
+            Optional<HealthCheckTlsSettings.Credentials> credentials,
             Optional<PeerStore> store,
             int observers) {
         public static final Peers DEFAULT = new Peers(
@@ -375,7 +375,7 @@ public record NodeSettings(
         }
 
         /** Returns these settings with the given client certificate. */
-        public Peers showing(Optional<CheckTls.Credentials> own) {
+        public Peers showing(Optional<HealthCheckTlsSettings.Credentials> own) {
             return new Peers(list, interval, tokenFile, caFile, own, store, observers);
         }
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** A shared Redis or etcd through which the sidecars exchange what they see. */
 public sealed interface PeerStore {
@@ -21,7 +21,7 @@ public sealed interface PeerStore {
     Optional<Login> login();
 
     /** Returns the client certificate for the store, or empty if there is none. */
-    Optional<CheckTls.Credentials> credentials();
+    Optional<HealthCheckTlsSettings.Credentials> credentials();
 
     /**
      * A Redis server as the peers' store.
@@ -36,7 +36,7 @@ public sealed interface PeerStore {
             Optional<Endpoint> address,
             Optional<Login> login,
             Optional<Path> caFile,
-            Optional<CheckTls.Credentials> credentials,
+            Optional<HealthCheckTlsSettings.Credentials> credentials,
             boolean tls,
             String prefix)
             implements PeerStore {}
@@ -51,7 +51,7 @@ public sealed interface PeerStore {
             List<URI> endpoints,
             Optional<Login> login,
             Optional<Path> caFile,
-            Optional<CheckTls.Credentials> credentials,
+            Optional<HealthCheckTlsSettings.Credentials> credentials,
             String prefix)
             implements PeerStore {
         public Etcd {

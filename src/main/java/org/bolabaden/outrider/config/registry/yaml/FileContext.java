@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 
 /**
  * The settings that apply while a whole file is decoded.
@@ -15,9 +15,12 @@ import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
  * @param namesFile is told each place at which the registry names a file
  */
 public record FileContext(
-        Path directory, Predicate<String> keys, Optional<RegistryLimits> limits, Consumer<SourcePosition> namesFile) {
+        Path directory,
+        Predicate<String> keys,
+        Optional<RegistryRightsCheck> limits,
+        Consumer<SourcePosition> namesFile) {
     /** Creates a context that does not record where files are named. */
-    public FileContext(Path directory, Predicate<String> keys, Optional<RegistryLimits> limits) {
+    public FileContext(Path directory, Predicate<String> keys, Optional<RegistryRightsCheck> limits) {
         this(directory, keys, limits, _ -> {});
     }
 

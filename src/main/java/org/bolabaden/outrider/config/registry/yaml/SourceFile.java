@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.bolabaden.outrider.support.observe.SavedText;
+import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
 /** The bytes of one file, read once. */
 public final class SourceFile {
@@ -71,7 +71,7 @@ public final class SourceFile {
      * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
      */
     public Optional<String> text(ErrorCollector mistakes) {
-        SavedText saved = SavedText.of(bytes);
+        TextFileDecoder saved = TextFileDecoder.of(bytes);
         String text = saved.text();
         if (!saved.isWhole()) {
             mistakes.add(

@@ -65,7 +65,7 @@ public class Values {
     }
 
     private static Located<?> over(Located<?> far, Located<?> near) {
-        return near.value() instanceof Layered layered
+        return near.value() instanceof Inheritable layered
                 ? new Located<>(layered.over(far.value()), near.place(), near.path())
                 : near;
     }

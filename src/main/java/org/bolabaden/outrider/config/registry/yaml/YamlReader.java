@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.yaml;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.support.observe.SavedText;
+import org.bolabaden.outrider.support.observe.TextFileDecoder;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -28,12 +28,12 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
 
     /** Whether the file holds nothing at all, not even a comment. */
     public static boolean isEmpty(SourceFile file) {
-        return SavedText.ofAscii(file.bytes()).isBlank();
+        return TextFileDecoder.ofAscii(file.bytes()).isBlank();
     }
 
     /** Whether the file holds nothing but space and comments. */
     public static boolean isBlank(SourceFile file) {
-        return SavedText.ofAscii(file.bytes())
+        return TextFileDecoder.ofAscii(file.bytes())
                 .lines()
                 .allMatch(line -> line.isBlank()
                         || line.stripLeading().startsWith("#")
@@ -57,7 +57,7 @@ public record YamlReader(ErrorCollector mistakes, Predicate<String> keys) {
             mistakes.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
-            String remedy = new BrokenYaml(
+            String remedy = new YamlSyntaxErrorHints(
                             text.lines().limit(where.line()).toList(),
                             where.column(),
                             String.valueOf(malformed.getProblem()),

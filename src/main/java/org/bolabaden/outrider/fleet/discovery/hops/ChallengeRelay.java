@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -128,9 +128,9 @@ public final class ChallengeRelay implements AutoCloseable {
     private Future<String> ask(URI edge, String host, String token, String answerer) {
         RequestOptions request = HttpCaller.request(HttpMethod.GET, edge.resolve(ChallengeRouters.PATH + token))
                 .putHeader("Host", host)
-                .putHeader(Hops.HEADER, Hops.LAST)
+                .putHeader(HopHeaders.HEADER, HopHeaders.LAST)
                 // This is no node's mark, which a challenge does not need: it only makes the other two headers count.
-                .putHeader(Hops.MARK, Hops.MARK_PREFIX + "challenge")
+                .putHeader(HopHeaders.MARK, HopHeaders.MARK_PREFIX + "challenge")
                 .putHeader(ChallengeRouters.HEADER, answerer);
         openRequests.incrementAndGet();
         return caller.send(request, "", new HttpClientOptions())

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.BrokenLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class FleetLinks implements AutoCloseable {
     private final EdgeWatcher edges;
     private final HopProber hops;
-    private final LinkWatch watch;
-    private final DeadNodes dead;
+    private final BrokenLinkDetector watch;
+    private final DeadNodeDetector dead;
     private final EventSink events;
     private final FaultTracker<NodeName> slow = new FaultTracker<>();
 
@@ -38,7 +38,7 @@ public final class FleetLinks implements AutoCloseable {
      *
      * @param key the key of the hop in HAProxy's file, for a node whose state has none
      */
-    public record Restored(Links links, Map<NodeName, Instant> dead, Optional<String> key) {}
+    public record Restored(NodeLinkReport links, Map<NodeName, Instant> dead, Optional<String> key) {}
 
     /**
      * Starts with what an earlier process knew, and opens no connection yet.
@@ -58,8 +58,8 @@ public final class FleetLinks implements AutoCloseable {
         this.edges = edges;
         this.events = events;
         this.hops = new HopProber(files, offers, stateDirectory, restored.key(), edges, changed, events);
-        this.watch = new LinkWatch(restored.links(), edges, changed);
-        this.dead = new DeadNodes(restored.dead(), edges, clock, changed);
+        this.watch = new BrokenLinkDetector(restored.links(), edges, changed);
+        this.dead = new DeadNodeDetector(restored.dead(), edges, clock, changed);
     }
 
     /** Returns the watcher whose results feed the links and the dead nodes. */
@@ -71,7 +71,7 @@ public final class FleetLinks implements AutoCloseable {
         return hops.known();
     }
 
-    public Links links() {
+    public NodeLinkReport links() {
         return watch.links();
     }
 

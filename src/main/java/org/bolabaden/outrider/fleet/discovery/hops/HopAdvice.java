@@ -6,10 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
 
@@ -84,7 +84,7 @@ public record HopAdvice(HopChoices fleet) {
                         || fleet.entryPoints()
                                 .filter(entryPoint -> entryPoint.scheme() == scheme)
                                 .anyMatch(entryPoint -> !fleet.settingsOf(entryPoint)
-                                        .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
+                                        .orElse(TraefikEdgeSettings.OfEntryPoint.UNKNOWN)
                                         .guards()
                                         .containsAll(needs.repeated())));
     }
@@ -114,7 +114,10 @@ public record HopAdvice(HopChoices fleet) {
     private List<String> withoutHaproxy() {
         return fleet.offers().entrySet().stream()
                 .filter(one -> !one.getKey().equals(fleet.self())
-                        && one.getValue().facts().filter(EdgeFacts::carries).isEmpty())
+                        && one.getValue()
+                                .facts()
+                                .filter(TraefikEdgeSettings::carries)
+                                .isEmpty())
                 .map(one -> one.getKey().value())
                 .toList();
     }

@@ -18,10 +18,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
             NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> nodeOffers, KnownHops known) {
         NodeName self = registry.nameOf(settings.node());
         Map<NodeName, NodeOffers> offers =
-                new TreeMap<>(new PeerEdges(settings, registry, known.resolved()).accepted(nodeOffers));
+                new TreeMap<>(new PeerEdgeAddressCheck(settings, registry, known.resolved()).accepted(nodeOffers));
         if (redirects(offers.get(self))) {
             offers.replaceAll((_, one) -> one.withoutRedirects());
         }
@@ -71,7 +71,9 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
 
     /** Whether this node is set up to pass requests on by the PROXY hop. */
     public boolean carries() {
-        return own().flatMap(NodeOffers::facts).filter(EdgeFacts::carries).isPresent()
+        return own().flatMap(NodeOffers::facts)
+                        .filter(TraefikEdgeSettings::carries)
+                        .isPresent()
                 && !known.key().isEmpty();
     }
 
@@ -132,11 +134,11 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
         return own().flatMap(nodeOffers -> nodeOffers.entryPoints().of(scheme)).orElse("");
     }
 
-    public EdgeFacts.OfEntryPoint ownSettings(EdgeScheme scheme) {
-        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme)).orElse(EdgeFacts.OfEntryPoint.UNKNOWN);
+    public TraefikEdgeSettings.OfEntryPoint ownSettings(EdgeScheme scheme) {
+        return own().flatMap(nodeOffers -> nodeOffers.factsAt(scheme)).orElse(TraefikEdgeSettings.OfEntryPoint.UNKNOWN);
     }
 
-    Optional<EdgeFacts.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
+    Optional<TraefikEdgeSettings.OfEntryPoint> settingsOf(NodeEntryPoint entryPoint) {
         return offersOf(entryPoint).factsAt(entryPoint.scheme());
     }
 
@@ -149,10 +151,11 @@ public record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAd
     /** Returns true if the hop to each entry point of the nodes was tested, and has passed all tests if it is a PROXY hop. */
     public boolean areTested() {
         return entryPoints()
-                .allMatch(entryPoint ->
-                        offersOf(entryPoint).facts().filter(EdgeFacts::provable).isEmpty()
-                                || (proof(entryPoint).isPresent()
-                                        && takesProxy(entryPoint) == goesByProxy(entryPoint)));
+                .allMatch(entryPoint -> offersOf(entryPoint)
+                                .facts()
+                                .filter(TraefikEdgeSettings::provable)
+                                .isEmpty()
+                        || (proof(entryPoint).isPresent() && takesProxy(entryPoint) == goesByProxy(entryPoint)));
     }
 
     public boolean goesByProxy(NodeEntryPoint entryPoint) {

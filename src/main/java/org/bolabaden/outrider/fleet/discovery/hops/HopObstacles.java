@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
 
 /** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
@@ -38,7 +38,7 @@ public record HopObstacles(HopChoices choices) {
     }
 
     private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
-        EdgeFacts.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
+        TraefikEdgeSettings.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
         if (needs.excused()) {
             return Optional.empty();
         }
@@ -56,7 +56,7 @@ public record HopObstacles(HopChoices choices) {
     }
 
     /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
-    private Optional<String> untrusted(NodeEntryPoint entryPoint, EdgeFacts.OfEntryPoint here) {
+    private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikEdgeSettings.OfEntryPoint here) {
         if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
             return Optional.of(
                     "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
@@ -65,7 +65,7 @@ public record HopObstacles(HopChoices choices) {
         if (!first.equals(entryPoint)
                 && !choices.nodes()
                         .areAllIn(choices.settingsOf(first)
-                                .orElse(EdgeFacts.OfEntryPoint.UNKNOWN)
+                                .orElse(TraefikEdgeSettings.OfEntryPoint.UNKNOWN)
                                 .trusted())) {
             return Optional.of("its requests are relayed through " + first.node()
                     + ", which does not trust X-Forwarded-For from the nodes");
@@ -94,7 +94,10 @@ public record HopObstacles(HopChoices choices) {
     }
 
     String whyNoProxy(NodeEntryPoint entryPoint) {
-        if (choices.offersOf(entryPoint).facts().filter(EdgeFacts::provable).isEmpty()) {
+        if (choices.offersOf(entryPoint)
+                .facts()
+                .filter(TraefikEdgeSettings::provable)
+                .isEmpty()) {
             return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
         }
         if (choices.masquerades(entryPoint)) {

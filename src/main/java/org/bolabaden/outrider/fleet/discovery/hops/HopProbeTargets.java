@@ -8,27 +8,27 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.BrokenLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
 import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */
 record HopProbeTargets(HopChoices choices) {
-    /** Describes the other nodes for the {@link LinkWatch}. */
-    Map<NodeName, LinkWatch.Other> linked() {
-        Map<NodeName, LinkWatch.Other> others = new TreeMap<>();
+    /** Describes the other nodes for the {@link BrokenLinkDetector}. */
+    Map<NodeName, BrokenLinkDetector.Other> linked() {
+        Map<NodeName, BrokenLinkDetector.Other> others = new TreeMap<>();
         choices.offers()
                 .forEach((node, nodeOffers) -> choices.resolved(Endpoint.of(nodeOffers.edge()))
                         .ifPresent(edge -> others.put(
                                 node,
-                                new LinkWatch.Other(
+                                new BrokenLinkDetector.Other(
                                         edge,
-                                        nodeOffers.facts().map(EdgeFacts::links),
+                                        nodeOffers.facts().map(TraefikEdgeSettings::links),
                                         choices.known()
                                                 .through()
                                                 .contains(new NodeEntryPoint(node, EdgeScheme.HTTPS))))));
@@ -51,14 +51,14 @@ record HopProbeTargets(HopChoices choices) {
                                         address,
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(EdgeFacts::provable)
+                                                .filter(TraefikEdgeSettings::provable)
                                                 .map(facts ->
                                                         facts.entryPoints().get(entryPoint.scheme()))
                                                 .map(Object::toString),
                                         choices.areSetUpForProxy(entryPoint),
                                         choices.offersOf(entryPoint)
                                                 .facts()
-                                                .filter(EdgeFacts::quiet)
+                                                .filter(TraefikEdgeSettings::quiet)
                                                 .isPresent()))));
         return questions;
     }

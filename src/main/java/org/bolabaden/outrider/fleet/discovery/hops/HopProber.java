@@ -21,16 +21,16 @@ import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.links.NodeNames;
+import org.bolabaden.outrider.fleet.discovery.links.NodeNameResolver;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.PeerEdges;
+import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.Worker;
 
 /**
@@ -53,12 +53,12 @@ final class HopProber implements AutoCloseable {
 
     // The fields below are used only by the worker's thread.
     private final String key;
-    private final NodeNames names;
+    private final NodeNameResolver names;
     private final EdgeBudgets budgets;
     private final EntryPointProbes owners;
     // These two take a time that grows with the square of the number of nodes.
-    private final LastResult<Set<String>> hosts = new LastResult<>();
-    private final LastResult<Requests> questions = new LastResult<>();
+    private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
+    private final MemoizedResult<Requests> questions = new MemoizedResult<>();
     private ListenerProbes listener;
 
     private record Requests(HopProbeTargets all, Map<NodeEntryPoint, EntryPointProbes.Request> ofOwners) {}
@@ -86,7 +86,7 @@ final class HopProber implements AutoCloseable {
                 new StateWriter(events, "after a restart, the hops to the other nodes would have to be tested anew");
         this.known = disk.read();
         this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();
-        this.names = new NodeNames(known.resolved());
+        this.names = new NodeNameResolver(known.resolved());
         this.owners = new EntryPointProbes(known.results(), edges);
         this.budgets = edges.budgets();
         this.listener = new ListenerProbes(known.through(), budgets);
@@ -121,7 +121,8 @@ final class HopProber implements AutoCloseable {
         }
         Map<NodeName, NodeOffers> offersByNode = offers.get();
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
-                List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
+                List.of(now, offersByNode),
+                () -> PeerEdgeAddressCheck.names(now.settings(), now.registry(), offersByNode)));
         publish(new KnownHops(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
             HopProbeTargets all =

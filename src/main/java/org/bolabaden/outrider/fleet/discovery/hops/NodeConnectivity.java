@@ -88,7 +88,7 @@ public record NodeConnectivity(
 
     /**
      * Returns a copy of {@code hops} with the addresses and connection test results that are recorded here for one
-     * node. {@code PeerEdges} then accepts the node's Traefik at these addresses, even if the node has moved.
+     * node. {@code PeerEdgeAddressCheck} then accepts the node's Traefik at these addresses, even if the node has moved.
      */
     KnownHops in(KnownHops hops) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());

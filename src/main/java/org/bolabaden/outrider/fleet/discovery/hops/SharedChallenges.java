@@ -44,7 +44,7 @@ public sealed interface SharedChallenges {
      *
      * @param traefik the settings of this node's Traefik; empty if it was never read
      */
-    static SharedChallenges of(NodeSettings settings, Optional<EdgeAdvice> traefik, HopChoices fleet) {
+    static SharedChallenges of(NodeSettings settings, Optional<TraefikForwardingAdvice> traefik, HopChoices fleet) {
         if (traefik.isEmpty() || fleet.own().isEmpty()) {
             return new Undecided();
         }

@@ -58,8 +58,8 @@ public final class EdgeWatcher {
     private final Supplier<ProbeEngine> engine;
     private final AlignedSchedule beat =
             new AlignedSchedule(ThreadLocalRandom.current().nextInt(1 << 20));
-    private final Map<EdgeFollower, Set<Endpoint>> connecting = new LinkedHashMap<>();
-    private final Map<EdgeFollower, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
+    private final Map<EdgeStateListener, Set<Endpoint>> connecting = new LinkedHashMap<>();
+    private final Map<EdgeStateListener, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
     private final Map<Endpoint, EdgeState> states = new HashMap<>();
     private final Map<Endpoint, Deadline> justGreeted = new HashMap<>();
     private final EdgeBudgets budgets = new EdgeBudgets();
@@ -81,7 +81,7 @@ public final class EdgeWatcher {
     }
 
     /** Replaces the edges to which the follower needs connections. Those that are new to it are checked at once. */
-    public synchronized void connectTo(EdgeFollower follower, Set<Endpoint> edges) {
+    public synchronized void connectTo(EdgeStateListener follower, Set<Endpoint> edges) {
         Set<Endpoint> before = connecting.getOrDefault(follower, Set.of());
         if (!before.equals(edges)) {
             hasten(CONNECTIONS, before, edges);
@@ -91,7 +91,7 @@ public final class EdgeWatcher {
     }
 
     /** Replaces the edges that the follower needs greeted. Those that are new to it are checked at once. */
-    public synchronized void greet(EdgeFollower follower, Map<Endpoint, TlsHelloProbe> edges) {
+    public synchronized void greet(EdgeStateListener follower, Map<Endpoint, TlsHelloProbe> edges) {
         Map<Endpoint, TlsHelloProbe> before = greeting.getOrDefault(follower, Map.of());
         if (!before.equals(edges)) {
             hasten(GREETINGS, before.keySet(), edges.keySet());
@@ -112,13 +112,13 @@ public final class EdgeWatcher {
                 .beside(
                         CONNECTIONS,
                         connected.stream()
-                                .map(edge -> UnlistedBackend.of(CONNECTIONS, edge, CONNECTION))
+                                .map(edge -> ProbeOnlyBackend.of(CONNECTIONS, edge, CONNECTION))
                                 .toList());
         engine.get()
                 .beside(
                         GREETINGS,
                         greeted.entrySet().stream()
-                                .map(edge -> UnlistedBackend.of(
+                                .map(edge -> ProbeOnlyBackend.of(
                                         GREETINGS,
                                         edge.getKey(),
                                         edge.getValue().check(INTERVAL)))
@@ -208,7 +208,7 @@ public final class EdgeWatcher {
         }
         Check patient = new TlsHelloProbe(usual.serverName(), usual.connectTimeout(), LONGEST_ANSWER).check(INTERVAL);
         var _ = engine.get()
-                .probeOnce(UnlistedBackend.of(PATIENT_GREETINGS, edge, patient))
+                .probeOnce(ProbeOnlyBackend.of(PATIENT_GREETINGS, edge, patient))
                 .whenComplete((result, _) -> {
                     awaited.remove(edge);
                     if (result != null && result.passed()) {
@@ -247,7 +247,7 @@ public final class EdgeWatcher {
                         .toList());
     }
 
-    private News store(Endpoint edge, EdgeState state, List<EdgeFollower> followers) {
+    private News store(Endpoint edge, EdgeState state, List<EdgeStateListener> followers) {
         // A check can end just after its last follower has gone.
         if (!followers.isEmpty()) {
             states.put(edge, state);
@@ -256,7 +256,7 @@ public final class EdgeWatcher {
     }
 
     /** A new state and its followers. They are told outside the watcher's lock, since they call it under their own. */
-    private record News(Endpoint edge, EdgeState state, List<EdgeFollower> followers) {
+    private record News(Endpoint edge, EdgeState state, List<EdgeStateListener> followers) {
         /** Tells the followers, and returns the shortest pause that one of them asks for. */
         Duration tell() {
             List<Duration> pauses = new ArrayList<>();

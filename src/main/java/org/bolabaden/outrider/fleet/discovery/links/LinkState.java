@@ -26,7 +26,7 @@ record LinkState(int misses, Duration contradicted, int passes, Optional<NodeNam
     private static final int PASSES_UNTIL_DIRECT = 10;
 
     /** Restores the state of a link from the links that an earlier process saved. */
-    static LinkState of(NodeName node, Links known) {
+    static LinkState of(NodeName node, NodeLinkReport known) {
         return new LinkState(
                 known.unreached().contains(node) ? MISSES_UNTIL_UNREACHED : 0,
                 Duration.ZERO,

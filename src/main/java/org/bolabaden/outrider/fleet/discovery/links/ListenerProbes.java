@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.budget.EdgeBudgets;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -181,7 +181,7 @@ public final class ListenerProbes {
      */
     private Optional<String> traefikFault(Request question, boolean strict) {
         nextTraefikLook = Deadline.after(BETWEEN_TRAEFIK_LOOKS);
-        ProxyProbe.Reply reply = OwnTraefik.greetListener(question.ownEdges());
+        ProxyProbe.Reply reply = TraefikToHaproxyProbe.greetListener(question.ownEdges());
         if (reply == ProxyProbe.Reply.HTTP || (reply == ProxyProbe.Reply.NONE && !strict)) {
             return Optional.empty();
         }
@@ -218,6 +218,7 @@ public final class ListenerProbes {
     }
 
     private static String request(Request question, NodeEntryPoint entryPoint, String what) {
-        return HopNames.request(question.key(), HopNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
+        return HopBackendNames.request(
+                question.key(), HopBackendNames.ofNode(entryPoint.node(), entryPoint.scheme(), false), what);
     }
 }

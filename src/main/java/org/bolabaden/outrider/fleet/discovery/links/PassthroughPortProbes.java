@@ -31,7 +31,7 @@ public final class PassthroughPortProbes {
 
     private final EdgeWatcher edges;
     private final Runnable wake;
-    private final EdgeFollower follower = this::greeted;
+    private final EdgeStateListener follower = this::greeted;
     private final Map<Port, Tried> tried = new HashMap<>();
     private final Set<Endpoint> disputed = ConcurrentHashMap.newKeySet();
     private volatile Set<Port> silent = Set.of();

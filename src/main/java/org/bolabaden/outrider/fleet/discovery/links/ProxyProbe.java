@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -66,14 +66,15 @@ public final class ProxyProbe {
     }
 
     /**
-     * The status with which HAProxy's listener answers a request with that {@link HopNames#HEADER}; 0 if it does not
+     * The status with which HAProxy's listener answers a request with that {@link HopBackendNames#HEADER}; 0 if it does not
      * answer.
      */
     static int status(Endpoint listener, String to) {
-        String request =
-                "GET / HTTP/1.1\r\nHost: " + LinkTestRouters.ENTRY_POINT_TEST + "\r\n" + HopNames.HEADER + ": " + to
-                        + "\r\nX-Forwarded-For: " + LinkTestRouters.MADE_UP + "\r\n" + Hops.HEADER + ": " + Hops.LAST
-                        + "\r\nConnection: close\r\n\r\n";
+        String request = "GET / HTTP/1.1\r\nHost: " + LinkTestRouters.ENTRY_POINT_TEST + "\r\n" + HopBackendNames.HEADER
+                + ": " + to
+                + "\r\nX-Forwarded-For: " + LinkTestRouters.MADE_UP + "\r\n" + HopHeaders.HEADER + ": "
+                + HopHeaders.LAST
+                + "\r\nConnection: close\r\n\r\n";
         return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))
                 .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))
                 .filter(line -> STATUS.matcher(line).matches())

@@ -12,19 +12,19 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** Writes and reads {@link EdgeFacts} as JSON. Invalid entries are left out when reading. */
+/** Writes and reads {@link TraefikEdgeSettings} as JSON. Invalid entries are left out when reading. */
 final class EdgeFactsJson {
     private static final int MAX = 1_000;
 
     private EdgeFactsJson() {}
 
-    static void write(EdgeFacts facts, ObjectNode into) {
+    static void write(TraefikEdgeSettings facts, ObjectNode into) {
         into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
         facts.mark().ifPresent(mark -> into.put("mark", mark.secret()));
         ArrayNode wide = into.putArray("wide_routers");
@@ -83,21 +83,21 @@ final class EdgeFactsJson {
                                 one.path("definitions").asText(),
                                 one.path("settings").asText()))
                         .filter(port ->
-                                OfferLimits.isName(port.port() + port.name() + port.definitions() + port.settings()))
+                                OfferValidator.isName(port.port() + port.name() + port.definitions() + port.settings()))
                         .toList());
     }
 
-    static Optional<EdgeFacts> read(JsonNode from) {
+    static Optional<TraefikEdgeSettings> read(JsonNode from) {
         if (!from.isObject()) {
             return Optional.empty();
         }
-        Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
+        Map<EdgeScheme, TraefikEdgeSettings.OfEntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
         for (EdgeScheme scheme : EdgeScheme.values()) {
             if (from.has(scheme.word())) {
                 entryPoints.put(scheme, entryPoint(from.path(scheme.word())));
             }
         }
-        return Optional.of(new EdgeFacts(
+        return Optional.of(new TraefikEdgeSettings(
                 from.path("provable").asBoolean(),
                 from.path("quiet").asBoolean(),
                 from.path("carries").asBoolean(),
@@ -110,7 +110,7 @@ final class EdgeFactsJson {
                 entryPoints,
                 links(from),
                 HopSecret.parse(from.path("mark").asText()),
-                new PatternFacts(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
+                new HostPatternRouters(hosts(from.path("unlisted_patterns")), hosts(from.path("unserved_hosts"))),
                 summary(from.path("summary"))));
     }
 
@@ -122,8 +122,8 @@ final class EdgeFactsJson {
                 .toList();
     }
 
-    private static Links links(JsonNode from) {
-        return new Links(
+    private static NodeLinkReport links(JsonNode from) {
+        return new NodeLinkReport(
                 OffersJson.texts(from.path("unreached")).stream()
                         .filter(HostName::isValid)
                         .limit(MAX)
@@ -143,26 +143,26 @@ final class EdgeFactsJson {
         return new WildcardRouter(
                 from.path("router").asText(),
                 Optional.of(from.path("rule").asText())
-                        .filter(rule -> OfferLimits.isName(rule)
+                        .filter(rule -> OfferValidator.isName(rule)
                                 && Rule.fault(rule, Protocol.HTTP).isEmpty())
                         .map(Rule::asWritten),
                 from.path("priority").asInt(),
                 from.path("scheme").asText().equals(EdgeScheme.HTTP.word()) ? EdgeScheme.HTTP : EdgeScheme.HTTPS);
     }
 
-    private static EdgeFacts.OfEntryPoint entryPoint(JsonNode from) {
+    private static TraefikEdgeSettings.OfEntryPoint entryPoint(JsonNode from) {
         String options = from.path("tls_options").asText();
-        return new EdgeFacts.OfEntryPoint(
+        return new TraefikEdgeSettings.OfEntryPoint(
                 ranges(from.path("trusted")),
                 ranges(from.path("proxy_trusted")),
                 names(from.path("guards")),
                 names(from.path("refused_characters")),
-                OfferLimits.isName(options) ? options : "");
+                OfferValidator.isName(options) ? options : "");
     }
 
     private static List<String> names(JsonNode list) {
         return OffersJson.texts(list).stream()
-                .filter(OfferLimits::isName)
+                .filter(OfferValidator::isName)
                 .limit(MAX)
                 .toList();
     }

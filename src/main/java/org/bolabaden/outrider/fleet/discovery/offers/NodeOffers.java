@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -35,7 +35,7 @@ public record NodeOffers(
         List<String> closed,
         List<HomeRouter> home,
         Optional<Duration> readTimeout,
-        Optional<EdgeFacts> facts,
+        Optional<TraefikEdgeSettings> facts,
         PassthroughOffers passed) {
 
     public NodeOffers {
@@ -53,7 +53,7 @@ public record NodeOffers(
             List<String> closed,
             List<HomeRouter> home,
             Optional<Duration> readTimeout,
-            Optional<EdgeFacts> facts) {
+            Optional<TraefikEdgeSettings> facts) {
         this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassthroughOffers.NONE);
     }
 
@@ -92,10 +92,10 @@ public record NodeOffers(
 
     /** Returns the mark of the node's requests; empty if its release sends none. */
     public Optional<HopSecret> mark() {
-        return facts.flatMap(EdgeFacts::mark);
+        return facts.flatMap(TraefikEdgeSettings::mark);
     }
 
-    public NodeOffers with(PatternFacts found) {
+    public NodeOffers with(HostPatternRouters found) {
         return new NodeOffers(
                 edge,
                 plainEdge,
@@ -108,21 +108,21 @@ public record NodeOffers(
                 passed);
     }
 
-    public PatternFacts patterns() {
-        return facts.map(EdgeFacts::patterns).orElse(PatternFacts.NONE);
+    public HostPatternRouters patterns() {
+        return facts.map(TraefikEdgeSettings::patterns).orElse(HostPatternRouters.NONE);
     }
 
     /** Returns the routers that take hosts which they do not name, shared or not. */
     public List<WildcardRouter> wide() {
-        return facts.map(EdgeFacts::wide).orElse(List.of());
+        return facts.map(TraefikEdgeSettings::wide).orElse(List.of());
     }
 
     /** Returns the node's report of its links to the other nodes. */
-    public Links links() {
-        return facts.map(EdgeFacts::links).orElse(Links.WHOLE);
+    public NodeLinkReport links() {
+        return facts.map(TraefikEdgeSettings::links).orElse(NodeLinkReport.WHOLE);
     }
 
-    public NodeOffers with(Links links) {
+    public NodeOffers with(NodeLinkReport links) {
         return new NodeOffers(
                 edge,
                 plainEdge,
@@ -136,7 +136,7 @@ public record NodeOffers(
     }
 
     /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */
-    public Optional<EdgeFacts.OfEntryPoint> factsAt(EdgeScheme scheme) {
+    public Optional<TraefikEdgeSettings.OfEntryPoint> factsAt(EdgeScheme scheme) {
         return facts.map(known -> known.entryPoints().get(scheme));
     }
 

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.offers;
 
 import java.util.List;
-import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 
 /**
  * The owner's router for a route over one scheme, HTTP or HTTPS.
@@ -20,7 +20,7 @@ public record OfferedVariant(
         String tlsOptions,
         HeaderHopRequirements needs,
         boolean beforeRedirect,
-        List<NamedGuard> guards) {
+        List<AccessMiddleware> guards) {
     public OfferedVariant {
         guards = guards.stream().sorted().toList();
     }
@@ -33,7 +33,7 @@ public record OfferedVariant(
         return new OfferedVariant(priority, otherHighest, tlsOptions, other, beforeRedirect, guards);
     }
 
-    public OfferedVariant guardedBy(List<NamedGuard> others) {
+    public OfferedVariant guardedBy(List<AccessMiddleware> others) {
         return new OfferedVariant(priority, highest, tlsOptions, needs, beforeRedirect, others);
     }
 

@@ -89,7 +89,7 @@ public final class OffersJson {
                         from.path("home")
                                 .valueStream()
                                 .map(OffersJson::home)
-                                .filter(OfferLimits::canBe)
+                                .filter(OfferValidator::canBe)
                                 .limit(MAX)
                                 .toList(),
                         Optional.of(Duration.ofSeconds(
@@ -120,7 +120,7 @@ public final class OffersJson {
     }
 
     private static Optional<String> name(JsonNode text) {
-        return Optional.of(text.asText()).filter(OfferLimits::isName);
+        return Optional.of(text.asText()).filter(OfferValidator::isName);
     }
 
     private static Optional<URI> url(JsonNode text) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteGuard;
-import org.bolabaden.outrider.fleet.ownership.NamedGuard;
-import org.bolabaden.outrider.support.files.JsonKeys;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
+import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -134,7 +134,7 @@ public final class RouteJson {
                             : Optional.empty());
             return Optional.of(route.with(
                             Copies.reported(from.path("notes").path("copies").asText())))
-                    .filter(OfferLimits::canBe);
+                    .filter(OfferValidator::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
         }
@@ -177,20 +177,20 @@ public final class RouteJson {
         return variants;
     }
 
-    private static List<NamedGuard> namedGuards(JsonNode route) {
+    private static List<AccessMiddleware> namedGuards(JsonNode route) {
         return route.path("notes")
                 .path(GUARDS)
                 .valueStream()
                 .limit(MAX_GUARDS)
-                .map(one -> new NamedGuard(
+                .map(one -> new AccessMiddleware(
                         PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
                         PrintableText.line(one.path("name").asText(), LONGEST_NAME)))
                 .toList();
     }
 
     private static OfferedVariant closedIfUnknown(OfferedVariant variant, JsonNode route, JsonNode from) {
-        List<String> unknown = new ArrayList<>(JsonKeys.beyond(route, OF_ROUTE));
-        unknown.addAll(JsonKeys.beyond(from, OF_VARIANT));
+        List<String> unknown = new ArrayList<>(UnknownJsonKeys.beyond(route, OF_ROUTE));
+        unknown.addAll(UnknownJsonKeys.beyond(from, OF_VARIANT));
         if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
             unknown.add("the value of needs");
         }

@@ -177,7 +177,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
                 && middleware.unknownKeys().isEmpty()
                 && middleware.settings().at("trustForwardHeader").exists()
                 && !entryPoint.notAppendXForwardedFor()
-                && nodes.areAllIn(OwnEdgeFacts.ranges(entryPoint.forwardedHeaders()));
+                && nodes.areAllIn(EdgeSettingsReader.ranges(entryPoint.forwardedHeaders()));
     }
 
     /**

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
-import org.bolabaden.outrider.fleet.ownership.NodeHosts;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
+import org.bolabaden.outrider.fleet.ownership.NodeSubdomainMatcher;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -95,14 +95,14 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
      * are still shared.
      */
     Optional<String> ofHost(String host) {
-        return OfferLimits.isFullName(host)
+        return OfferValidator.isFullName(host)
                 ? ofClaimed(host)
                 : Optional.of(host + " is not a fully qualified host name");
     }
 
     /** Returns why each node keeps a name or a pattern to itself, whether or not services.yaml has an entry for it. */
     Optional<String> ofClaimed(String host) {
-        if (NodeHosts.names(host, self)) {
+        if (NodeSubdomainMatcher.names(host, self)) {
             return Optional.of(host + " has this node's name in it");
         }
         Optional<String> byCopies = copies.whyAtHome(host);

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.HostPatternRouters;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
-import org.bolabaden.outrider.fleet.discovery.offers.PatternFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
-import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
 /** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
 final class OfferCollector {
     private final LocalOnlyRules local;
-    private final PatternRules patterns;
+    private final HostPatternSharingRules patterns;
     private final EntryPoints names;
     private final List<EntryPointRouters> entryPoints;
     private final Instant now;
@@ -46,7 +46,8 @@ final class OfferCollector {
     private final Set<ClaimedHost> unlisted = new TreeSet<>();
     private final Map<String, OwnContainer> containers = new HashMap<>();
 
-    OfferCollector(PatternRules patterns, EntryPoints names, List<EntryPointRouters> entryPoints, Instant now) {
+    OfferCollector(
+            HostPatternSharingRules patterns, EntryPoints names, List<EntryPointRouters> entryPoints, Instant now) {
         this.local = patterns.local();
         this.patterns = patterns;
         this.names = names;
@@ -54,7 +55,7 @@ final class OfferCollector {
         this.now = now;
     }
 
-    OfferRules.Judged of(TraefikConfig config) {
+    RouterSharingRules.Judged of(TraefikConfig config) {
         // Only root routers are judged: a child router is shared if its root is.
         List<Router> roots = config.http().routers().values().stream()
                 .filter(router -> router.parentRefs().isEmpty())
@@ -74,13 +75,13 @@ final class OfferCollector {
         judgeOthers(roots.stream().filter(router -> entryPoint(router).isEmpty()), forVisitors);
         List<WildcardRouter> wide =
                 entryPoints.stream().flatMap(EntryPointRouters::wideRouters).toList();
-        return new OfferRules.Judged(
+        return new RouterSharingRules.Judged(
                 offered.values().stream().map(this::withRedirect).toList(),
                 home,
                 closed,
                 containers,
                 wide,
-                new PatternFacts(List.copyOf(unlisted), patterns.disabled(roots)));
+                new HostPatternRouters(List.copyOf(unlisted), patterns.disabled(roots)));
     }
 
     /**
@@ -103,7 +104,7 @@ final class OfferCollector {
     private void judge(Router router) {
         Optional<String> whole = whyAtHome(router);
         if (whole.isPresent()) {
-            Stream<String> wide = PatternRules.of(router).stream().map(ClaimedHost::text);
+            Stream<String> wide = HostPatternSharingRules.of(router).stream().map(ClaimedHost::text);
             keep(
                     router,
                     hosts(router),
@@ -113,7 +114,7 @@ final class OfferCollector {
         }
         EntryPointRouters entryPoint = entryPoint(router).orElseThrow();
         Set<String> hosts = new TreeSet<>(hosts(router));
-        List<ClaimedHost> shared = PatternRules.of(router).stream()
+        List<ClaimedHost> shared = HostPatternSharingRules.of(router).stream()
                 .filter(pattern -> judge(router, pattern, entryPoint))
                 .toList();
         HostPatterns.apexes(router.rule().orElseThrow(), shared).forEach(hosts::add);
@@ -168,7 +169,7 @@ final class OfferCollector {
     }
 
     private static Optional<String> ofRule(Router router, ClaimedHost host) {
-        if (restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())) {
+        if (restricted(router, host).isEmpty() || !OfferValidator.isName(router.shortName())) {
             return Optional.of("other nodes cannot use its rule, expected printable ASCII and regular expressions that"
                     + " Traefik knows");
         }
@@ -235,7 +236,7 @@ final class OfferCollector {
                 HostPatterns.takesAll(rule, host),
                 CheckPath.of(rule, name, local.names().checks(), router.shortName())
                         .filter(path ->
-                                OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
+                                OfferValidator.isPath(path) && !target.name().equals("noop@internal")),
                 HeaderHopPolicy.guardOf(passages),
                 passages.stream()
                         .flatMap(passage -> passage.services().stream())
@@ -254,7 +255,7 @@ final class OfferCollector {
     }
 
     /** Returns the guards by which the router's container is compared with copies on other nodes. */
-    private List<NamedGuard> guards(Router router, ClaimedHost host, String name, EntryPointRouters entryPoint) {
+    private List<AccessMiddleware> guards(Router router, ClaimedHost host, String name, EntryPointRouters entryPoint) {
         RouterGuards own = new RouterGuards(entryPoint.passages(router));
         boolean bypassed = entryPoint.scheme() == EdgeScheme.HTTPS
                 && entryPoints.stream()
@@ -264,7 +265,7 @@ final class OfferCollector {
                                 .filter(other -> own.isBypassedBy(new RouterGuards(plain.passages(other))))
                                 .anyMatch(other -> restricted(other, host).equals(restricted(router, host))));
         return bypassed
-                ? Stream.concat(own.named().stream(), Stream.of(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
+                ? Stream.concat(own.named().stream(), Stream.of(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
                         .toList()
                 : own.named();
     }
@@ -323,6 +324,6 @@ final class OfferCollector {
         return router.rule()
                 .flatMap(rule -> HostPatterns.restricted(rule, host))
                 .map(Rule::text)
-                .filter(text -> OfferLimits.isRule(text, host));
+                .filter(text -> OfferValidator.isRule(text, host));
     }
 }

@@ -66,7 +66,7 @@ public record OwnEntryPoints(TraefikConfig config, List<String> nodes) {
 
     /** Single addresses are left out: they may be nodes that are just being added or removed. */
     private static List<String> publicProxies(EntryPoint.Trust trust) {
-        return OwnEdgeFacts.ranges(trust).stream()
+        return EdgeSettingsReader.ranges(trust).stream()
                 .filter(range -> range.contains("/") && !isPrivate(range))
                 .sorted()
                 .toList();

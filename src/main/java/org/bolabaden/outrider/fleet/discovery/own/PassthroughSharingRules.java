@@ -34,7 +34,7 @@ public record PassthroughSharingRules(
 
     @Override
     public Optional<String> whyUntrusted(EntryPoint entryPoint) {
-        List<String> trusted = OwnEdgeFacts.ranges(entryPoint.proxyProtocol());
+        List<String> trusted = EdgeSettingsReader.ranges(entryPoint.proxyProtocol());
         if (!trusted.isEmpty() && nodes.areAllIn(trusted)) {
             return Optional.empty();
         }

@@ -83,8 +83,9 @@ public record RefusedRouters(
     }
 
     private static List<String> names(Router router) {
-        List<String> patterns =
-                PatternRules.of(router).stream().map(ClaimedHost::text).toList();
+        List<String> patterns = HostPatternSharingRules.of(router).stream()
+                .map(ClaimedHost::text)
+                .toList();
         List<String> hosts =
                 Stream.concat(hosts(router).stream(), patterns.stream()).toList();
         return hosts.isEmpty() ? List.of(router.shortName()) : hosts;

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.own;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.ownership.NamedGuard;
+import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 
@@ -14,9 +14,9 @@ import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
  */
 record RouterGuards(List<RequestChain> passages) {
     /** Returns the guards other than address lists, which the nodes compare by their ranges. */
-    List<NamedGuard> named() {
+    List<AccessMiddleware> named() {
         return guards().filter(one -> !HeaderHopPolicy.isList(one))
-                .map(one -> new NamedGuard(kind(one), one.name().replaceFirst("@[^@]*$", "")))
+                .map(one -> new AccessMiddleware(kind(one), one.name().replaceFirst("@[^@]*$", "")))
                 .toList();
     }
 

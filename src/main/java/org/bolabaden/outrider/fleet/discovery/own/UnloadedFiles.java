@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.traefik.UserFile;
+import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.Element;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
  * Compares the user's files with the routers that Traefik has. One file that Traefik cannot use makes it ignore every later change of
  * the directory, so that it would not follow the next failover either. Pure.
  */
-public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig traefik) {
+public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikConfig traefik) {
 
     private static final String STOPS_ALL =
             " Until then Traefik loads no change of that directory, not even Outrider's.";
@@ -37,10 +37,10 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                         traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
                 .flatMap(router -> Rule.readOrGuess(router.ruleText()).hosts().stream())
                 .collect(Collectors.toSet());
-        Optional<UserFile> broken =
+        Optional<UserDynamicFile> broken =
                 files.stream().filter(file -> file.brokenLine().isPresent()).findFirst();
         List<NameFault> faults = new ArrayList<>();
-        for (UserFile file : files) {
+        for (UserDynamicFile file : files) {
             List<String> missing =
                     file.hosts().stream().filter(host -> !loaded.contains(host)).toList();
             boolean isBroken = file.brokenLine().isPresent();
@@ -61,13 +61,13 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
         return first(this::mistake).or(() -> first(this::missing));
     }
 
-    private Optional<NameFault> first(Function<UserFile, Optional<String>> finder) {
+    private Optional<NameFault> first(Function<UserDynamicFile, Optional<String>> finder) {
         return files.stream()
                 .flatMap(file -> finder.apply(file).map(why -> refused(file, why)).stream())
                 .findFirst();
     }
 
-    private Optional<String> mistake(UserFile file) {
+    private Optional<String> mistake(UserDynamicFile file) {
         return file.emptySection()
                 .map(path -> "has the empty section " + path)
                 .or(() -> file.unknownKey()
@@ -89,7 +89,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                                 && !one.unknownKeys().isEmpty()));
     }
 
-    private Optional<String> missing(UserFile file) {
+    private Optional<String> missing(UserDynamicFile file) {
         return file.defined().stream()
                 .filter(name -> !name.startsWith(":"))
                 .filter(name -> !traefik.http().middlewares().containsKey(name)
@@ -98,7 +98,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 .map(name -> "defines " + name + ", which Traefik has not loaded");
     }
 
-    private NameFault refused(UserFile file, String why) {
+    private NameFault refused(UserDynamicFile file, String why) {
         return new NameFault(
                 String.valueOf(file.path().getFileName()),
                 new StepFault(
@@ -110,7 +110,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                         false));
     }
 
-    private StepFault invalid(UserFile file, boolean outage) {
+    private StepFault invalid(UserDynamicFile file, boolean outage) {
         int line = file.brokenLine().orElse(0);
         return new StepFault(
                 RequestPathStep.OWNER_ROUTER,
@@ -121,7 +121,7 @@ public record UnloadedFiles(NodeName self, List<UserFile> files, TraefikConfig t
                 outage);
     }
 
-    private StepFault notLoaded(UserFile file) {
+    private StepFault notLoaded(UserDynamicFile file) {
         return new StepFault(
                 RequestPathStep.OWNER_ROUTER,
                 "file_not_loaded",

@@ -34,15 +34,15 @@ public record Outages(
     public record Copy(NodeName node, SniName name) {}
 
     /** Returns another node's claim as this node treats it. */
-    NameClaim judged(NodeName node, NameClaim claim) {
+    SniClaim judged(NodeName node, SniClaim claim) {
         if (waiting.containsKey(new Copy(node, claim.name()))) {
-            return claim.with(NameClaim.Standing.KEPT, claim.since());
+            return claim.with(SniClaim.Standing.KEPT, claim.since());
         }
         return isDrained(node, claim.name()) ? claim.down() : claim;
     }
 
     /** Returns why the claimant gets no connections for now; empty if it does not wait for a stopped owner. */
-    Optional<String> whyWaiting(Claimant rival) {
+    Optional<String> whyWaiting(SniClaimingNode rival) {
         return Optional.ofNullable(
                         waiting.get(new Copy(rival.node(), rival.claim().name())))
                 .map(owner -> "the container on " + rival.node()
@@ -64,7 +64,7 @@ public record Outages(
                                 .anyMatch(drained::contains));
     }
 
-    boolean isUnreachable(Claimant owner) {
+    boolean isUnreachable(SniClaimingNode owner) {
         return dead.contains(owner.node())
                 || owner.testedPort().filter(silent::contains).isPresent();
     }

@@ -47,7 +47,7 @@ public final class PassthroughJson {
         write(offers.leases(), into);
     }
 
-    private static void write(NameClaim claim, ObjectNode into) {
+    private static void write(SniClaim claim, ObjectNode into) {
         into.put("kind", word(claim.kind()))
                 .put("standing", word(claim.standing()))
                 .put("router", claim.router())
@@ -63,7 +63,7 @@ public final class PassthroughJson {
         if (claim.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", claim.copies().word());
         }
-        if (!claim.paths().equals(GuardedPaths.WHOLE_HOST)) {
+        if (!claim.paths().equals(MisdirectedRequestPaths.WHOLE_HOST)) {
             ArrayNode paths = into.withObjectProperty("notes").putArray("paths");
             claim.paths()
                     .forEach(one ->
@@ -96,10 +96,10 @@ public final class PassthroughJson {
                 leases(from));
     }
 
-    private static StoppedName stopped(JsonNode from) {
-        return new StoppedName(
+    private static RecentlyStoppedSni stopped(JsonNode from) {
+        return new RecentlyStoppedSni(
                 name(from),
-                constant(from.path("kind"), NameClaim.Kind.values()).orElse(NameClaim.Kind.TCP),
+                constant(from.path("kind"), SniClaim.Kind.values()).orElse(SniClaim.Kind.TCP),
                 from.path("priority").asInt(),
                 Instant.ofEpochMilli(from.path("since").asLong()),
                 Instant.ofEpochMilli(from.path("gone").asLong()));
@@ -125,18 +125,18 @@ public final class PassthroughJson {
                 .toList();
     }
 
-    private static NameClaim claim(JsonNode from) {
-        Optional<NameClaim.Kind> kind = constant(from.path("kind"), NameClaim.Kind.values());
+    private static SniClaim claim(JsonNode from) {
+        Optional<SniClaim.Kind> kind = constant(from.path("kind"), SniClaim.Kind.values());
         String condition = from.path("condition").asText();
         boolean understood = kind.isPresent()
                 && SniConditions.canBe(condition)
                 && from.propertyStream().allMatch(field -> CLAIM_KEYS.contains(field.getKey()));
-        return new NameClaim(
+        return new SniClaim(
                 name(from),
-                kind.orElse(NameClaim.Kind.TCP),
-                constant(from.path("standing"), NameClaim.Standing.values())
-                        .filter(standing -> understood || standing == NameClaim.Standing.OWN)
-                        .orElse(NameClaim.Standing.KEPT),
+                kind.orElse(SniClaim.Kind.TCP),
+                constant(from.path("standing"), SniClaim.Standing.values())
+                        .filter(standing -> understood || standing == SniClaim.Standing.OWN)
+                        .orElse(SniClaim.Standing.KEPT),
                 printable(from.path("router")),
                 understood ? condition : "",
                 from.path("priority").asInt(),
@@ -148,14 +148,14 @@ public final class PassthroughJson {
                         .map(PassthroughJson::printable)
                         .toList(),
                 Copies.reported(from.at("/notes/copies").asText()),
-                GuardedPaths.orWholeHost(from.at("/notes/paths")
+                MisdirectedRequestPaths.orWholeHost(from.at("/notes/paths")
                         .valueStream()
                         .map(PassthroughJson::paths)
                         .toList()));
     }
 
-    private static GuardedPaths paths(JsonNode from) {
-        return new GuardedPaths(
+    private static MisdirectedRequestPaths paths(JsonNode from) {
+        return new MisdirectedRequestPaths(
                 from.path("condition").asText(), from.path("priority").asInt(Integer.MAX_VALUE));
     }
 

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  */
 public record PassthroughName(
         SniName name,
-        NameClaim.Kind kind,
+        SniClaim.Kind kind,
         String rule,
         List<NodeName> nodes,
         Optional<NodeName> servedBy,

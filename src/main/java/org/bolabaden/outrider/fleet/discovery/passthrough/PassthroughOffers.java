@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 
 /**
  * A node's report to its peers about passing through: the TLS server names that it has routers for, and the permissions
@@ -21,40 +21,40 @@ public final class PassthroughOffers {
     /** The offers of a node without passed names, or of a release that passes nothing through. */
     public static final PassthroughOffers NONE = new PassthroughOffers(List.of(), Leases.NONE);
 
-    private final List<NameClaim> claims;
-    private final List<StoppedName> stopped;
+    private final List<SniClaim> claims;
+    private final List<RecentlyStoppedSni> stopped;
     private final Leases leases;
 
-    PassthroughOffers(List<NameClaim> claims, Leases leases) {
+    PassthroughOffers(List<SniClaim> claims, Leases leases) {
         this(claims, List.of(), leases);
     }
 
-    PassthroughOffers(List<NameClaim> claims, List<StoppedName> stopped, Leases leases) {
+    PassthroughOffers(List<SniClaim> claims, List<RecentlyStoppedSni> stopped, Leases leases) {
         this.stopped = List.copyOf(stopped);
         this.claims = List.copyOf(claims);
         this.leases = leases;
     }
 
-    public List<NameClaim> claims() {
+    public List<SniClaim> claims() {
         return claims;
     }
 
-    public List<StoppedName> stopped() {
+    public List<RecentlyStoppedSni> stopped() {
         return stopped;
     }
 
     /** Returns these offers with other names. */
-    public PassthroughOffers with(List<NameClaim> others, List<StoppedName> othersStopped) {
+    public PassthroughOffers with(List<SniClaim> others, List<RecentlyStoppedSni> othersStopped) {
         return new PassthroughOffers(others, othersStopped, leases);
     }
 
     /** Returns the names that this node's Traefik has now, and the guarded ones that have stopped. */
-    public PassthroughOffers after(OwnNames found, StoppedClaims rule) {
+    public PassthroughOffers after(LocalSniClaims found, StoppedClaimRetention rule) {
         Instant now = rule.now().truncatedTo(ChronoUnit.MILLIS);
-        Set<SniName> present = found.claims().stream().map(NameClaim::name).collect(Collectors.toSet());
-        Stream<StoppedName> guarded = claims.stream()
-                .filter(claim -> claim.isGuarded() && claim.standing() != NameClaim.Standing.OWN)
-                .map(claim -> new StoppedName(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
+        Set<SniName> present = found.claims().stream().map(SniClaim::name).collect(Collectors.toSet());
+        Stream<RecentlyStoppedSni> guarded = claims.stream()
+                .filter(claim -> claim.isGuarded() && claim.standing() != SniClaim.Standing.OWN)
+                .map(claim -> new RecentlyStoppedSni(claim.name(), claim.kind(), claim.priority(), claim.since(), now));
         return with(
                 dated(found.claims(), _ -> now),
                 Stream.concat(stopped.stream(), guarded)
@@ -64,7 +64,7 @@ public final class PassthroughOffers {
     }
 
     /** Returns those claims with the times that their names have in these offers. */
-    List<NameClaim> dated(Collection<NameClaim> found, Function<NameClaim, Instant> ifNew) {
+    List<SniClaim> dated(Collection<SniClaim> found, Function<SniClaim, Instant> ifNew) {
         Map<SniName, Instant> since = new HashMap<>();
         stopped.forEach(one -> since.put(one.name(), one.since()));
         claims.forEach(one -> since.put(one.name(), one.since()));

@@ -86,14 +86,14 @@ public record PassthroughPeers(
     }
 
     /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
-    Map<SniName, List<Claimant>> claimants() {
+    Map<SniName, List<SniClaimingNode>> claimants() {
         return peers.entrySet().stream()
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
                         .filter(claim ->
-                                claim.standing() != NameClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
-                        .map(claim ->
-                                new Claimant(peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
-                .sorted(Claimant.FIRST)
+                                claim.standing() != SniClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
+                        .map(claim -> new SniClaimingNode(
+                                peer.getKey(), peer.getValue(), outages.judged(peer.getKey(), claim))))
+                .sorted(SniClaimingNode.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
     }
 }

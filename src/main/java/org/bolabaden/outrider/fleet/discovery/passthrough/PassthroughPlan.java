@@ -20,9 +20,9 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * Pure.
  */
 final class PassthroughPlan {
-    private final OwnNames local;
+    private final LocalSniClaims local;
     private final PassthroughPeers fleet;
-    private final List<NameChoice> choices;
+    private final List<SniRouteDecision> choices;
 
     /**
      * The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator.
@@ -35,15 +35,15 @@ final class PassthroughPlan {
             List<PassthroughCopies> copies,
             Map<SniName, String> lasting) {}
 
-    PassthroughPlan(OwnNames local, List<NameClaim> claims, PassthroughPeers fleet) {
+    PassthroughPlan(LocalSniClaims local, List<SniClaim> claims, PassthroughPeers fleet) {
         this.local = local;
         this.fleet = fleet;
-        Map<SniName, NameClaim> own = claims.stream().collect(Collectors.toMap(NameClaim::name, claim -> claim));
-        Map<SniName, List<Claimant>> others = fleet.claimants();
+        Map<SniName, SniClaim> own = claims.stream().collect(Collectors.toMap(SniClaim::name, claim -> claim));
+        Map<SniName, List<SniClaimingNode>> others = fleet.claimants();
         this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
                 .distinct()
                 .sorted()
-                .map(name -> NameChoice.among(
+                .map(name -> SniRouteDecision.among(
                         name, Optional.ofNullable(own.get(name)), others.getOrDefault(name, List.of()), local, fleet))
                 .toList();
     }
@@ -51,8 +51,9 @@ final class PassthroughPlan {
     Leases.Input input(long loaded) {
         Map<SniName, List<NodeName>> wanted = new HashMap<>();
         choices.forEach(choice -> wanted.put(
-                choice.name(), choice.wanted().stream().map(Claimant::node).toList()));
-        Set<SniName> claimed = sharedHere().map(NameChoice::name).collect(Collectors.toSet());
+                choice.name(),
+                choice.wanted().stream().map(SniClaimingNode::node).toList()));
+        Set<SniName> claimed = sharedHere().map(SniRouteDecision::name).collect(Collectors.toSet());
         return new Leases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
     }
 
@@ -75,21 +76,21 @@ final class PassthroughPlan {
         return sharedHere()
                 .flatMap(choice -> choice
                         .own()
-                        .filter(claim -> claim.kind() == NameClaim.Kind.TCP && claim.isGuarded())
+                        .filter(claim -> claim.kind() == SniClaim.Kind.TCP && claim.isGuarded())
                         .flatMap(claim -> choice.entryPoint()
                                 .filter(at -> !at.speaksFirst())
                                 .map(at -> new PassthroughRouters.Tcp(
                                         "removed:" + claim.name(),
-                                        NameClaim.rule(claim.name()) + from,
+                                        SniClaim.rule(claim.name()) + from,
                                         at.aboveTcp(claim.name().host()),
                                         at.name(),
                                         Optional.empty())))
                         .stream());
     }
 
-    private Stream<NameChoice> sharedHere() {
+    private Stream<SniRouteDecision> sharedHere() {
         return choices.stream()
-                .filter(choice -> choice.own().filter(NameClaim::isShared).isPresent());
+                .filter(choice -> choice.own().filter(SniClaim::isShared).isPresent());
     }
 
     /**
@@ -140,7 +141,7 @@ final class PassthroughPlan {
         return choices.stream()
                 .filter(choice -> choice.name().equals(name))
                 .findFirst()
-                .flatMap(NameChoice::turn);
+                .flatMap(SniRouteDecision::turn);
     }
 
     Outcome outcome(Leases leases, PassthroughPortProbes.Results portTests, Set<Endpoint> listening) {
@@ -152,9 +153,9 @@ final class PassthroughPlan {
         List<PassthroughRouters.Tcp> aboveLabels =
                 new ArrayList<>(closedToFormerNodes().toList());
         Map<SniName, String> lasting = new TreeMap<>();
-        for (NameChoice choice : choices) {
-            NameRouting routing =
-                    new NameRouting(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
+        for (SniRouteDecision choice : choices) {
+            SniRouterBuilder routing =
+                    new SniRouterBuilder(choice, leases, usable.getOrDefault(choice.name(), Set.of()), portTests);
             RelayRouting relay = new RelayRouting(choice, listening, portTests);
             routing.router().map(relay::relayed).ifPresent(router -> tcp.put(choice.name(), router));
             relay.ownRouter().ifPresent(aboveLabels::add);
@@ -188,6 +189,6 @@ final class PassthroughPlan {
         return local.entryPoint(name.port())
                 .filter(at -> !at.speaksFirst())
                 .map(at -> new PassthroughRouters.Tcp(
-                        name.toString(), NameClaim.rule(name), at.belowOwn(name.host()), at.name(), Optional.empty()));
+                        name.toString(), SniClaim.rule(name), at.belowOwn(name.host()), at.name(), Optional.empty()));
     }
 }

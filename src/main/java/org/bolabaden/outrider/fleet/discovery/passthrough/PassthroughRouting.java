@@ -17,7 +17,7 @@ public final class PassthroughRouting {
 
     private static final long UNSEEN = -1;
 
-    private final Optional<OwnNames> local;
+    private final Optional<LocalSniClaims> local;
     private final Optional<PassthroughPlan> plan;
     private final Optional<PassthroughPlan.Outcome> outcome;
     private final PassthroughOffers offers;
@@ -26,9 +26,9 @@ public final class PassthroughRouting {
     private final List<Relay> relays;
 
     private PassthroughRouting(
-            Optional<OwnNames> local,
-            List<NameClaim> claims,
-            List<StoppedName> stopped,
+            Optional<LocalSniClaims> local,
+            List<SniClaim> claims,
+            List<RecentlyStoppedSni> stopped,
             PassthroughPeers fleet,
             PassthroughFacts facts,
             Instant now) {
@@ -43,7 +43,7 @@ public final class PassthroughRouting {
                 .map(relay -> new Relay(relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
-        long loaded = local.filter(OwnNames::writesRouters).isPresent()
+        long loaded = local.filter(LocalSniClaims::writesRouters).isPresent()
                 ? facts.loaded().orElse(UNSEEN)
                 : stored.retired();
         this.toStore = acting.map(known -> new PassthroughFile.Content(
@@ -57,12 +57,12 @@ public final class PassthroughRouting {
      * @param local the names of this node's Traefik; empty until it was read, and nothing changes so long
      */
     public static PassthroughRouting decide(
-            Optional<OwnNames> local,
+            Optional<LocalSniClaims> local,
             PassthroughOffers ranked,
             PassthroughPeers fleet,
             PassthroughFacts facts,
             Instant now) {
-        List<NameClaim> claims = local.map(own -> ranked.dated(own.claims(), NameClaim::since).stream()
+        List<SniClaim> claims = local.map(own -> ranked.dated(own.claims(), SniClaim::since).stream()
                         .map(claim ->
                                 isDown(claim, own, facts) || fleet.outages().isDrained(fleet.self(), claim.name())
                                         ? claim.down()
@@ -72,7 +72,7 @@ public final class PassthroughRouting {
         return new PassthroughRouting(local, claims, ranked.stopped(), fleet, facts, now);
     }
 
-    private static boolean isDown(NameClaim claim, OwnNames own, PassthroughFacts facts) {
+    private static boolean isDown(SniClaim claim, LocalSniClaims own, PassthroughFacts facts) {
         List<Endpoint> containers = own.containers(claim.name());
         return !containers.isEmpty() && facts.down().containsAll(containers);
     }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
-import org.bolabaden.outrider.config.registry.routes.HopNames;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -32,7 +32,7 @@ public record Relay(SniName name, List<Link> links, Optional<ActiveCopy> turn) {
 
     /** Returns the name of HAProxy's backend, whose servers are named after the nodes. */
     public String backend() {
-        return HopNames.ofRelay(name.toString());
+        return HopBackendNames.ofRelay(name.toString());
     }
 
     Optional<Link> own() {

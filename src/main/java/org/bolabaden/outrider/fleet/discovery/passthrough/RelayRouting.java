@@ -16,10 +16,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  *
  * @param listening the relays' addresses at which HAProxy takes connections
  */
-record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortProbes.Results portTests) {
+record RelayRouting(SniRouteDecision choice, Set<Endpoint> listening, PassthroughPortProbes.Results portTests) {
     /** Returns this node's entry point, if connections for the name may have to come back to it. */
-    static Optional<PassthroughPortProbes.Port> ownPort(NameChoice choice) {
-        if (choice.own().filter(NameClaim::isShared).isEmpty()
+    static Optional<PassthroughPortProbes.Port> ownPort(SniRouteDecision choice) {
+        if (choice.own().filter(SniClaim::isShared).isEmpty()
                 || whyDirect(choice).isPresent()) {
             return Optional.empty();
         }
@@ -31,10 +31,10 @@ record RelayRouting(NameChoice choice, Set<Endpoint> listening, PassthroughPortP
                         link.entryPoint(), choice.name().port()));
     }
 
-    private static Optional<String> whyDirect(NameChoice choice) {
+    private static Optional<String> whyDirect(SniRouteDecision choice) {
         return choice.own()
                 .flatMap(
-                        claim -> claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
+                        claim -> claim.kind() == SniClaim.Kind.CLIENT_CERTIFICATE
                                 ? Optional.of("Traefik routes an mTLS host straight to this node's copy")
                                 : choice.local()
                                         .usingClientAddress(claim.name())

@@ -7,10 +7,10 @@
  * proven to believe that address, and none without that node's {@linkplain Leases lease}, which rules out loops.
  *
  * <ul>
- *   <li>As an owner, {@code OwnNames} sorts the routers into claims and unshared routers.
- *   <li>As the visitor's node, {@code NameChoice} picks the owner of each name, and {@code PassthroughPlan} makes the routers.
+ *   <li>As an owner, {@code LocalSniClaims} sorts the routers into claims and unshared routers.
+ *   <li>As the visitor's node, {@code SniRouteDecision} picks the owner of each name, and {@code PassthroughPlan} makes the routers.
  *   <li>{@code RelayRouting} leads {@code one-at-a-time} names through HAProxy, which ends their sessions when the turn passes.
- *   <li>{@code PassThrough} has the threads' state, and writes the files.
+ *   <li>{@code PassthroughFactSource} has the threads' state, and writes the files.
  * </ul>
  */
 @NullMarked

@@ -9,10 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -33,7 +33,7 @@ record HostOffers(
     static Map<ClaimedHost, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
         List<WildcardRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeOffers::facts)
-                .map(EdgeFacts::wide)
+                .map(TraefikEdgeSettings::wide)
                 .orElse(List.of());
         Map<ClaimedHost, HostOffers> all = new TreeMap<>();
         Function<ClaimedHost, HostOffers> of = host -> all.computeIfAbsent(
@@ -94,11 +94,11 @@ record HostOffers(
                                 .filter(route -> route.gone().isEmpty())
                                 .flatMap(route -> route.variant(EdgeScheme.HTTPS).stream())
                                 .map(OfferedVariant::tlsOptions),
-                        allHome().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::tlsOptions))
+                        allHome().filter(TcpRouterHosts::servesHttps).map(NodeOffers.HomeRouter::tlsOptions))
                 .distinct()
                 .toList();
-        boolean namedHere = routesOf(self).stream().anyMatch(TcpNames::servesHttps)
-                || homeOf(self).stream().anyMatch(TcpNames::servesHttps);
+        boolean namedHere = routesOf(self).stream().anyMatch(TcpRouterHosts::servesHttps)
+                || homeOf(self).stream().anyMatch(TcpRouterHosts::servesHttps);
         return namedHere || options.size() != 1 || options.contains(TlsOptions.DEFAULT) || options.contains("")
                 ? Optional.empty()
                 : Optional.of(options.getFirst());

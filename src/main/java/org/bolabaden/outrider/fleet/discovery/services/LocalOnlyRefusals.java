@@ -26,13 +26,13 @@ record LocalOnlyRefusals(NodeName self, HostOffers host) {
 
     /** Returns the routers that count even below a catch-all, since their TLS options may keep it away from the host. */
     private Stream<HomeRouter> withTlsOptions() {
-        boolean needed = host.wide().stream().anyMatch(TcpNames::servesHttps)
-                && host.allRoutes().noneMatch(TcpNames::servesHttps)
+        boolean needed = host.wide().stream().anyMatch(TcpRouterHosts::servesHttps)
+                && host.allRoutes().noneMatch(TcpRouterHosts::servesHttps)
                 && host.tlsOptionsForeignTo(self).isPresent();
         return needed
                 ? host.allHome()
-                        .filter(router ->
-                                TcpNames.servesHttps(router) && !router.rule().isEmpty())
+                        .filter(router -> TcpRouterHosts.servesHttps(router)
+                                && !router.rule().isEmpty())
                 : Stream.empty();
     }
 

@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.HopObstacles;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
 
 /**
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
  * if it reaches the same owners and at least one more.
  */
 record RouteVariants(
-        HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host, PatternExceptions patterns) {
+        HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host, HostPatternExclusions patterns) {
 
     /**
      * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
@@ -47,7 +47,7 @@ record RouteVariants(
         RouterPriorities priorities = priorities();
         OptionalInt above = priorities.above(shared.asTwin(hops.self()));
         int below = priorities.below(shared);
-        PatternExceptions.Ranked ranked = new PatternExceptions.Ranked(
+        HostPatternExclusions.Ranked ranked = new HostPatternExclusions.Ranked(
                 shared.route().host(), shared.route().rule(), scheme, priorities.claimed(shared));
         List<String> others = patterns.of(ranked);
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
@@ -157,8 +157,10 @@ record RouteVariants(
      * owner that this node has too. All routes of a host get the same, since Traefik gives routers that differ its default options.
      */
     private Optional<String> tlsOptions() {
-        List<String> known =
-                hops.own().flatMap(NodeOffers::facts).map(EdgeFacts::tlsOptions).orElse(List.of());
+        List<String> known = hops.own()
+                .flatMap(NodeOffers::facts)
+                .map(TraefikEdgeSettings::tlsOptions)
+                .orElse(List.of());
         String usual = Optional.of(hops.ownSettings(scheme).tlsOptions())
                 .filter(name -> !name.isEmpty())
                 .orElse("default");

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferLimits;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
@@ -175,8 +175,8 @@ record RouterPriorities(
 
     private boolean canRise(SharedRoute shared, int from) {
         return nextAbove(shared, from)
-                .allMatch(
-                        other -> OfferLimits.isRule(other.rule(), shared.route().host()));
+                .allMatch(other ->
+                        OfferValidator.isRule(other.rule(), shared.route().host()));
     }
 
     /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */

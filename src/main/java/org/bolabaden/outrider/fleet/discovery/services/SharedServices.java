@@ -20,14 +20,14 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
-import org.bolabaden.outrider.fleet.discovery.hops.NodeAuthorities;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -56,7 +56,7 @@ public record SharedServices(
             Map<String, OwnContainer> containers,
             KnownHops hops,
             String authorities,
-            NodeStates nodes) {}
+            DeadAndRenamedNodes nodes) {}
 
     /**
      * Adds a service for each shared route to the registry. Pure.
@@ -69,8 +69,8 @@ public record SharedServices(
         RefusedClaims refused = new RefusedClaims(hops.self(), all.routes(), all.refused());
         Map<ClaimedHost, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
         refused.removeFrom(hosts);
-        TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
-        PatternExceptions patterns = new PatternExceptions(hops.self(), hops.offers(), files, all.refused());
+        TcpRouterHosts tcp = TcpRouterHosts.of(hops.self(), hops.offers(), hosts);
+        HostPatternExclusions patterns = new HostPatternExclusions(hops.self(), hops.offers(), files, all.refused());
         List<UnservedRoute> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
@@ -95,7 +95,8 @@ public record SharedServices(
                 routes.add(shared);
                 discovered.put(
                         shared.name(),
-                        new RouteService(settings, files.discovery(), hops, known.containers()).of(shared, variants));
+                        new SharedRouteServiceBuilder(settings, files.discovery(), hops, known.containers())
+                                .of(shared, variants));
             }
         }
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
@@ -133,8 +134,10 @@ public record SharedServices(
         if (closed.scheme() != EdgeScheme.HTTPS) {
             return closed;
         }
-        List<String> defined =
-                hops.own().flatMap(NodeOffers::facts).map(EdgeFacts::tlsOptions).orElse(List.of());
+        List<String> defined = hops.own()
+                .flatMap(NodeOffers::facts)
+                .map(TraefikEdgeSettings::tlsOptions)
+                .orElse(List.of());
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
                 .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
                 .filter(defined::contains);
@@ -160,7 +163,7 @@ public record SharedServices(
                 listening.map(wanted -> new Forwarding.Listener(
                         wanted.hopBind(),
                         known.hops().key(),
-                        NodeAuthorities.copy(settings),
+                        NodeCaCertificates.copy(settings),
                         hops.nodes().ofAll(),
                         targets,
                         new LoopbackProxyHop(hops).targets(),

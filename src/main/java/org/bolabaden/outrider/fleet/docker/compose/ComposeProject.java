@@ -71,7 +71,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         List<Path> paths = files.stream().map(ComposeFile::path).toList();
         Optional<JsonNode> resolved =
                 paths.stream().allMatch(Files::isRegularFile) ? compose.config(paths, environment) : Optional.empty();
-        Variables variables = variables(directory, files, environment);
+        VariableInterpolator variables = variables(directory, files, environment);
         List<String> unread = new ArrayList<>(unnamedFiles(variables, paths));
         if (resolved.isEmpty()) {
             files.forEach(file -> file.unfollowed().forEach(what -> unread.add(what + REMEDY)));
@@ -106,8 +106,9 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         return String.valueOf(files.getFirst().path().getFileName()).matches("(docker-)?compose\\.ya?ml");
     }
 
-    private static Variables variables(Path directory, List<ComposeFile> files, Map<String, String> environment) {
-        Variables variables = Variables.of(directory, environment);
+    private static VariableInterpolator variables(
+            Path directory, List<ComposeFile> files, Map<String, String> environment) {
+        VariableInterpolator variables = VariableInterpolator.of(directory, environment);
         String name = String.valueOf(directory.getFileName());
         for (ComposeFile file : files) {
             name = variables.fill(file.tree().path("name").asText(name));
@@ -119,7 +120,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         return variables;
     }
 
-    private static List<String> unnamedFiles(Variables variables, List<Path> named) {
+    private static List<String> unnamedFiles(VariableInterpolator variables, List<Path> named) {
         return Stream.of(variables.known().getOrDefault("COMPOSE_FILE", "").split(":", -1))
                 .filter(file -> !file.isEmpty() && named.stream().allMatch(Files::isRegularFile))
                 .filter(file -> named.stream().noneMatch(path -> ("/" + file).endsWith("/" + path.getFileName())))
@@ -127,7 +128,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
                 .toList();
     }
 
-    private static Optional<String> idleProfile(JsonNode service, Variables variables) {
+    private static Optional<String> idleProfile(JsonNode service, VariableInterpolator variables) {
         List<String> active =
                 List.of(variables.known().getOrDefault("COMPOSE_PROFILES", "").split(" *, *", -1));
         List<String> own =

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
-import org.bolabaden.outrider.fleet.docker.TraefikLaunch;
+import org.bolabaden.outrider.fleet.docker.TraefikStaticSources;
 
 /**
  * Collects the keys of one service from the files of a Compose project. A later file adds to an earlier one, or
@@ -24,7 +24,7 @@ final class ComposeService {
      */
     static final String AS_WRITTEN = "x-outrider-as-written";
 
-    private final Variables variables;
+    private final VariableInterpolator variables;
     private final Path directory;
     private final Map<String, String> labels = new LinkedHashMap<>();
     private final Map<String, String> environment = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ final class ComposeService {
     private Optional<String> unclear = Optional.empty();
     private Optional<String> unsetInFlags = Optional.empty();
 
-    ComposeService(Variables variables, Path directory) {
+    ComposeService(VariableInterpolator variables, Path directory) {
         this.variables = variables;
         this.directory = directory;
     }
@@ -108,7 +108,7 @@ final class ComposeService {
                 ? written.valueStream()
                         .map(word -> flag(word.asText(), word.asText()))
                         .toList()
-                : TraefikLaunch.words(flag(written.asText(), written.asText()));
+                : TraefikStaticSources.words(flag(written.asText(), written.asText()));
     }
 
     /**
@@ -126,12 +126,12 @@ final class ComposeService {
         try {
             ports.addAll(
                     written.isObject()
-                            ? WrittenPorts.ports(
+                            ? PortSyntaxParser.ports(
                                     text(written.path("target")),
                                     text(written.path("published")),
                                     text(written.path("host_ip")),
                                     variables.fill(written.path("protocol").asText("tcp")))
-                            : WrittenPorts.read(text(written)));
+                            : PortSyntaxParser.read(text(written)));
         } catch (IllegalArgumentException unreadable) {
             variables.missing(written.toString()).ifPresent(this::unset);
             leaveOut("one of its ports cannot be read, expected one such as \"8080:80\"");
@@ -161,7 +161,7 @@ final class ComposeService {
                         .map(other -> other.ports)
                         .orElse(List.of())
                 : ports;
-        Optional<TraefikLaunch> traefik = TraefikLaunch.of(
+        Optional<TraefikStaticSources> traefik = TraefikStaticSources.of(
                 image, Stream.concat(entrypoint.stream(), command.stream()).toList(), environment, mounts);
         traefik.flatMap(launch -> unsetInFlags).ifPresent(this::unset);
         return new Container(name, place, image, labels, published, network.equals("host"), unclear, traefik);

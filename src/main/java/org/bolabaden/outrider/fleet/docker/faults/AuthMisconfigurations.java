@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.observe.NameList;
+import org.bolabaden.outrider.support.observe.NameListFormatter;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Finds the logins that Traefik accepts although they guard nothing, or let no user in. Each may be meant, so it is only a note. Pure. */
@@ -55,7 +55,7 @@ final class AuthMisconfigurations {
                     .distinct()
                     .sorted()
                     .toList();
-            return hosts.isEmpty() ? container.place() : NameList.of(hosts);
+            return hosts.isEmpty() ? container.place() : NameListFormatter.of(hosts);
         }
     }
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.docker.ComposePortsLine;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.PortsLine;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -80,7 +80,7 @@ public record AuthServerAdvice(List<Container> running, TraefikConfig traefik, O
             return Optional.of(unknown + change(login, address, published.get()));
         }
         String at = server.isPresent() ? atNode(freePort(port)) : "PRIVATE_ADDRESS:" + freePort(port);
-        return Optional.of(unknown + "Write " + PortsLine.line(at, port) + " into the Compose file of " + name
+        return Optional.of(unknown + "Write " + ComposePortsLine.line(at, port) + " into the Compose file of " + name
                 + (server.isPresent() ? ". " : ", with the address of its node. ") + change(login, address, at));
     }
 
@@ -111,7 +111,7 @@ public record AuthServerAdvice(List<Container> running, TraefikConfig traefik, O
                 .flatMap(one -> one.ports().stream())
                 .map(Container.Port::published)
                 .collect(Collectors.toSet());
-        int port = PortsLine.hostPortFor(inside);
+        int port = ComposePortsLine.hostPortFor(inside);
         while (taken.contains(port)) {
             port++;
         }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.yaml.NearestName;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
-import org.bolabaden.outrider.fleet.docker.LabelKeys;
+import org.bolabaden.outrider.fleet.docker.LabelSpellChecker;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
 
@@ -87,9 +87,9 @@ record DropReason(String kind, String why, String next) {
 
     private static Optional<DropReason> misspelt(DeclaredRouter asked) {
         return asked.container().labels().keySet().stream()
-                .filter(label -> LabelKeys.isDecoded(label) || label.equals(asked.label()))
+                .filter(label -> LabelSpellChecker.isDecoded(label) || label.equals(asked.label()))
                 .sorted()
-                .flatMap(label -> LabelKeys.known(label)
+                .flatMap(label -> LabelSpellChecker.known(label)
                         .filter(known -> !known.equals(label))
                         .map(known -> renamed(asked.container(), label, known))
                         .stream())
@@ -98,8 +98,8 @@ record DropReason(String kind, String why, String next) {
 
     private static Optional<DropReason> unknownLabel(Container container) {
         return container.labels().keySet().stream()
-                .filter(label ->
-                        LabelKeys.isDecoded(label) && LabelKeys.known(label).isEmpty())
+                .filter(label -> LabelSpellChecker.isDecoded(label)
+                        && LabelSpellChecker.known(label).isEmpty())
                 .sorted()
                 .findFirst()
                 .map(label -> new DropReason(

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.support.files.JsonKeys;
+import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 
 /**
  * Writes and reads the containers' services as JSON, a part of a node's report. An invalid service is left out, and the
@@ -71,7 +71,7 @@ public final class PublishedServicesJson {
                             one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
                             Copies.reported(one.path("copies").asText()),
                             one.path("public").booleanValue(),
-                            JsonKeys.beyond(one, KEYS)))
+                            UnknownJsonKeys.beyond(one, KEYS)))
                     .filter(PublishedService::canBe);
         } catch (DateTimeException nonsense) {
             return Optional.empty();

@@ -51,7 +51,12 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
      * @param tag the header {@code ETag}
      * @param body must wrap a whole array
      */
-    public record Reply(int status, Optional<String> nonce, Optional<AnswerProof> proof, String tag, ByteBuffer body) {}
+    public record Reply(
+            int status,
+            Optional<String> nonce,
+            Optional<AuthenticationInfoHeader> proof,
+            String tag,
+            ByteBuffer body) {}
 
     /** The decision that follows from a peer's reply. */
     public sealed interface Step {
@@ -98,10 +103,10 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
      */
     public Step after(Ask asked, Reply reply, Call call, boolean again, boolean trusted) {
         if (asked instanceof Ask.Proof(PeerRequest question) && isProven(reply, question, call.key())) {
-            Optional<String> following = reply.proof().map(AnswerProof::nonce);
+            Optional<String> following = reply.proof().map(AuthenticationInfoHeader::nonce);
             return new Step.Taken(new Handshake(following, false), false);
         }
-        Optional<String> fresh = reply.nonce().or(() -> reply.proof().map(AnswerProof::nonce));
+        Optional<String> fresh = reply.nonce().or(() -> reply.proof().map(AuthenticationInfoHeader::nonce));
         if (fresh.isPresent()) {
             Handshake next = new Handshake(fresh, false);
             // If the peer hands out the nonce that was just used, it refused the proof and not the nonce, so a second
@@ -124,7 +129,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
 
     private static boolean isProven(Reply reply, PeerRequest question, PeerKey key) {
         return reply.proof()
-                .flatMap(AnswerProof::proof)
+                .flatMap(AuthenticationInfoHeader::proof)
                 .filter(proof -> PeerKey.isSame(
                         key.proofOf(
                                 question,

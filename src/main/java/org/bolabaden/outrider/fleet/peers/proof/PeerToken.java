@@ -21,7 +21,7 @@ public final class PeerToken {
     private static final int RANDOM_BYTES = 18;
 
     private final SecureRandom random = new SecureRandom();
-    private final TokenCallers callers = new TokenCallers(System::nanoTime);
+    private final LegacyTokenPeers callers = new LegacyTokenPeers(System::nanoTime);
     private @Nullable Loaded last;
     private Optional<FileVersion> lastVersion = Optional.empty();
 
@@ -92,7 +92,7 @@ public final class PeerToken {
     }
 
     /** Returns the record of the addresses from which the plain token was received. */
-    public TokenCallers callers() {
+    public LegacyTokenPeers callers() {
         return callers;
     }
 

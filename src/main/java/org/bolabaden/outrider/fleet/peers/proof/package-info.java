@@ -1,7 +1,7 @@
 /**
  * Lets two sidecars prove to each other that they know the token of {@code peers.token_file}, without sending it. The
  * asking node gets a nonce from the other and proves its knowledge with it; the answer carries a proof too.
- * {@link org.bolabaden.outrider.fleet.peers.proof.TokenCallers} says to which addresses the plain token may still go, since
+ * {@link org.bolabaden.outrider.fleet.peers.proof.LegacyTokenPeers} says to which addresses the plain token may still go, since
  * earlier releases know no other way. Only {@link org.bolabaden.outrider.fleet.peers.proof.PeerToken}, which reads the file,
  * does I/O.
  *

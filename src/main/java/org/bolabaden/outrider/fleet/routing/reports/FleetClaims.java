@@ -12,19 +12,19 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.StoppedName;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.Claim.Asker;
 import org.bolabaden.outrider.fleet.ownership.Claim.Guard;
 import org.bolabaden.outrider.fleet.ownership.Claim.Requests;
 import org.bolabaden.outrider.fleet.ownership.Claim.Sharing;
 import org.bolabaden.outrider.fleet.ownership.Claim.Source;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleCoverage;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -62,7 +62,7 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
     public long forgotten(Instant now) {
         return all.stream()
                 .filter(claim -> !claim.runs() && claim.source() != Source.OUTRIDER)
-                .filter(claim -> StoppedClaims.isOver(claim.gone().orElseThrow(), now))
+                .filter(claim -> StoppedClaimRetention.isOver(claim.gone().orElseThrow(), now))
                 .count();
     }
 
@@ -104,21 +104,21 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
                 container.gone());
     }
 
-    private static Claim ofPassed(NodeName node, NameClaim name) {
-        Sharing unshared = name.standing() == NameClaim.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
+    private static Claim ofPassed(NodeName node, SniClaim name) {
+        Sharing unshared = name.standing() == SniClaim.Standing.OWN ? Sharing.LOCAL_ONLY : Sharing.CLOSED;
         Guard guard = name.isGuarded() ? Guard.OF_CONNECTIONS : Guard.NONE;
         return new Passed(node, name.name(), name.kind(), name.router(), name.priority())
                 .claim(guard, name.copies(), name.isShared() ? Sharing.SHARED : unshared, name.since(), null);
     }
 
-    private static Claim ofStopped(NodeName node, StoppedName name) {
+    private static Claim ofStopped(NodeName node, RecentlyStoppedSni name) {
         return new Passed(node, name.name(), name.kind(), "", name.priority())
                 .claim(Guard.OF_CONNECTIONS, Copies.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }
 
     /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
     public Claim ofMissing(NodeName node, MissingName missing) {
-        OfferedName name = missing.name();
+        StoredClaimKey name = missing.name();
         String id = name.id();
         Instant since = all.stream()
                 .filter(one ->
@@ -126,14 +126,14 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
                 .map(Claim::since)
                 .findFirst()
                 .orElse(missing.since());
-        return new Passed(node, new SniName(name.host(), name.port()), NameClaim.Kind.TCP, name.asker(), 0)
+        return new Passed(node, new SniName(name.host(), name.port()), SniClaim.Kind.TCP, name.asker(), 0)
                 .claim(Guard.NONE, Copies.UNSAID, Sharing.SHARED, since, missing.since());
     }
 
-    private record Passed(NodeName node, SniName name, NameClaim.Kind kind, String router, int priority) {
+    private record Passed(NodeName node, SniName name, SniClaim.Kind kind, String router, int priority) {
 
         Claim claim(Guard guard, Copies copies, Sharing sharing, Instant since, @Nullable Instant gone) {
-            Source source = kind == NameClaim.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
+            Source source = kind == SniClaim.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
             return new Claim(
                     new ClaimedHost(name.host()),
                     name.port(),

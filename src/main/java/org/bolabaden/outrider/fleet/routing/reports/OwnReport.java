@@ -16,14 +16,14 @@ import org.bolabaden.outrider.fleet.holder.HolderReport;
 public record OwnReport(
         Optional<NodeOffers> offers,
         List<PublishedService> containers,
-        AgeReport ages,
+        ClaimAgeReport ages,
         GoneReport gone,
         HolderReport holders) {
 
-    public static final OwnReport NONE = new OwnReport(Optional.empty(), List.of(), AgeReport.NONE);
+    public static final OwnReport NONE = new OwnReport(Optional.empty(), List.of(), ClaimAgeReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
-    public OwnReport(Optional<NodeOffers> offers, List<PublishedService> containers, AgeReport ages) {
+    public OwnReport(Optional<NodeOffers> offers, List<PublishedService> containers, ClaimAgeReport ages) {
         this(offers, containers, ages, GoneReport.NONE, HolderReport.EMPTY);
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.support.files.StateFile;
 import org.bolabaden.outrider.support.json.JsonRecord;
@@ -52,7 +52,7 @@ final class LabelsFile {
                         .filter(router -> router.rule().isEmpty())
                         .map(router -> router.host().text()),
                 offers.passed().claims().stream()
-                        .filter(claim -> claim.standing() == NameClaim.Standing.OWN
+                        .filter(claim -> claim.standing() == SniClaim.Standing.OWN
                                 && claim.name().port() == SniName.VISITORS)
                         .map(claim -> claim.name().host()));
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.support.files.StateFile;
@@ -70,8 +70,8 @@ public final class RestoredNames {
                         stopped.contains(one.name().id()) ? MissingName.notRestored(one.name(), now) : one));
         FleetClaims.of(self, own, saved.containers().services().getOrDefault(self, List.of())).all().stream()
                 .filter(Claim::isShared)
-                .map(OfferedName::of)
-                .filter(OfferedName::isOfDocker)
+                .map(StoredClaimKey::of)
+                .filter(StoredClaimKey::isOfDocker)
                 .forEach(name -> names.putIfAbsent(name.id(), MissingName.notRestored(name, now)));
         // The peers end the note of a forgotten name as soon as the new host's proxy answers.
         names.values().removeIf(one -> saved.gone().hasForgotten(self, one.name()));

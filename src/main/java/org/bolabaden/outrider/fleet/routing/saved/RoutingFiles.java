@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
-import org.bolabaden.outrider.fleet.discovery.offers.KnownOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
+import org.bolabaden.outrider.fleet.discovery.offers.SavedOffersFile;
+import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneFile;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
@@ -69,7 +69,7 @@ public final class RoutingFiles {
 
     private static Map<NodeName, NodeOffers> readRoutes(Path stateDirectory, EventSink events) {
         try {
-            return KnownOffers.in(stateDirectory).read();
+            return SavedOffersFile.in(stateDirectory).read();
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage() + "; services from labels are unknown until the nodes answer"));
@@ -77,14 +77,14 @@ public final class RoutingFiles {
         }
     }
 
-    private static KnownContainers readContainers(Path stateDirectory, EventSink events) {
+    private static SavedContainersFile readContainers(Path stateDirectory, EventSink events) {
         try {
-            return KnownContainers.read(stateDirectory);
+            return SavedContainersFile.read(stateDirectory);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage() + "; services from containers are unknown until the"
                             + " nodes answer"));
-            return KnownContainers.NONE;
+            return SavedContainersFile.NONE;
         }
     }
 
@@ -107,7 +107,7 @@ public final class RoutingFiles {
             labels.write(() -> LabelsFile.write(stateDirectory, next.labels()));
         }
         if (!Objects.equals(next.routes(), written.routes()) || routes.isBehind()) {
-            routes.write(() -> KnownOffers.in(stateDirectory).write(next.routes()));
+            routes.write(() -> SavedOffersFile.in(stateDirectory).write(next.routes()));
         }
         if (!Objects.equals(next.containers(), written.containers()) || containers.isBehind()) {
             containers.write(() -> next.containers().write(stateDirectory));

@@ -7,9 +7,9 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.routing.reports.Members;
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.routing.reports.Members;
  */
 public record SavedRouting(
         Map<NodeName, NodeOffers> routes,
-        KnownContainers containers,
+        SavedContainersFile containers,
         OwnersFile owners,
         GoneLedger gone,
         Map<String, Copies> labels,
@@ -36,7 +36,7 @@ public record SavedRouting(
     /** The state of a node that has saved nothing. */
     public static final SavedRouting NONE = new SavedRouting(
             Map.of(),
-            KnownContainers.NONE,
+            SavedContainersFile.NONE,
             new OwnersFile(Optional.empty(), Map.of(), Map.of()),
             GoneLedger.EMPTY,
             Map.of(),
@@ -50,10 +50,10 @@ public record SavedRouting(
     }
 
     /** Returns the links that this node reported last. */
-    public Links links(Configuration files) {
+    public NodeLinkReport links(Configuration files) {
         NodeName self = Members.of(files).self();
         return Optional.ofNullable(routesFor(self).get(self))
                 .map(NodeOffers::links)
-                .orElse(Links.WHOLE);
+                .orElse(NodeLinkReport.WHOLE);
     }
 }

@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /** Writes the fleet's turn into each service of containers that has one, so that the plan follows it. Pure. */
-public record ActiveCopyAssignment(ElectionOutcome holdings, NodeStates nodes) {
+public record ActiveCopyAssignment(ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
     /**
      * Returns the services with their turns.
      *

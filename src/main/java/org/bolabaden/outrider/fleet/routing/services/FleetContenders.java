@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.docker.ContainerStates;
 import org.bolabaden.outrider.fleet.gone.AbsenceReason;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
-import org.bolabaden.outrider.fleet.gone.OfferedName;
+import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.Contender;
 import org.bolabaden.outrider.fleet.holder.Contenders;
@@ -24,8 +24,8 @@ import org.bolabaden.outrider.fleet.holder.HolderDecision;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -42,7 +42,7 @@ public record FleetContenders(
         Registry files,
         FleetClaims claims,
         Set<NodeName> withTraefik,
-        NodeStates nodes,
+        DeadAndRenamedNodes nodes,
         GoneLedger gone,
         Optional<ContainerStates> docker) {
 
@@ -80,7 +80,7 @@ public record FleetContenders(
                 claims.all().stream().filter(claim -> claim.isShared() && !isFormerAddress(claim)),
                 withTraefik.stream()
                         .flatMap(node -> gone.of(node).stream()
-                                .filter(missing -> missing.name().kind() == OfferedName.Kind.PASSED)
+                                .filter(missing -> missing.name().kind() == StoredClaimKey.Kind.PASSED)
                                 .map(missing -> claims.ofMissing(node, missing))));
     }
 
@@ -114,7 +114,7 @@ public record FleetContenders(
     }
 
     private Contender contender(Claim claim, ApplicationId application) {
-        OfferedName name = OfferedName.of(claim);
+        StoredClaimKey name = StoredClaimKey.of(claim);
         NodeName node = nodes.present(claim.node());
         Optional<MissingName> missing =
                 gone.of(node).stream().filter(one -> one.name().equals(name)).findFirst();

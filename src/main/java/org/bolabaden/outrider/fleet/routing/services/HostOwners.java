@@ -21,12 +21,12 @@ import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.Rank;
 import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.ownership.Refusal;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /**
@@ -48,19 +48,19 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
             Registry files,
             Map<NodeName, NodeOffers> offers,
             FleetClaims claims,
-            NodeStates nodes,
+            DeadAndRenamedNodes nodes,
             GoneLedger gone,
             ElectionOutcome holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
         Predicate<Claim> counts = claim -> claim.gone()
-                .filter(since -> StoppedClaims.isOver(since, now)
+                .filter(since -> StoppedClaimRetention.isOver(since, now)
                         && !awaited.test(claim.node(), claim.host().text()))
                 .isEmpty();
         Set<String> closed =
                 offers.values().stream().flatMap(one -> one.closed().stream()).collect(Collectors.toSet());
         NameOwners owners = new NameOwners(files, nodes);
-        GuardedNames guarded = GuardedNames.of(claims.all().stream().filter(counts), owners);
+        AuthBypassGuard guarded = AuthBypassGuard.of(claims.all().stream().filter(counts), owners);
         List<Claim> competing = new ArrayList<>();
         List<Refusal> refused = new ArrayList<>();
         Stream.concat(
@@ -77,7 +77,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         return new HostOwners(claims.routes(), new Ownership(decided.served(), refused), guarded.waiting(claims.all()));
     }
 
-    private static Optional<Refusal> secondCopy(Claim claim, ElectionOutcome holdings, NodeStates nodes) {
+    private static Optional<Refusal> secondCopy(Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
         PortOrName place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new CopyId(nodes.present(claim.node()), ApplicationId.of(name)))

@@ -9,12 +9,12 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.services.NewPools;
+import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
-import org.bolabaden.outrider.fleet.docker.services.KnownContainers;
+import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.fleet.docker.services.TakenPort;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.fleet.routing.reports.Members;
  */
 public record LabelledServices(
         Configuration files,
-        KnownContainers known,
+        SavedContainersFile known,
         List<NotReached> notReached,
         HostLabelConflicts contests,
         Map<String, String> withoutPort,
@@ -48,7 +48,7 @@ public record LabelledServices(
     public static LabelledServices of(
             Configuration files,
             NodeName self,
-            KnownContainers known,
+            SavedContainersFile known,
             Ownership ownership,
             ElectionOutcome holdings,
             Set<String> stopping) {
@@ -70,14 +70,14 @@ public record LabelledServices(
 
     public Optional<String> whyNotAtItsPort(Claim claim) {
         if (!known.ports().contains(claim.port())) {
-            return Optional.of(KnownContainers.PORT_TAKEN);
+            return Optional.of(SavedContainersFile.PORT_TAKEN);
         }
         return Optional.ofNullable(withoutPort.get(claim.node() + " " + claim.id()));
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public NewPools.Present beside(DiscoveredState state, GoneLedger gone) {
-        return NewPools.Present.of(
+    public ImplicitPoolNames.Present beside(DiscoveredState state, GoneLedger gone) {
+        return ImplicitPoolNames.Present.of(
                 state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }
 

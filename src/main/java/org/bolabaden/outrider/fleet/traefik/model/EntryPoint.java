@@ -142,6 +142,6 @@ public record EntryPoint(String name, TraefikConfigTree definition) implements E
 
     @Override
     public List<String> unknownKeys() {
-        return UnknownKeys.of(definition, DynamicShapes.ENTRY_POINT);
+        return UnknownKeys.of(definition, DynamicConfigSchema.ENTRY_POINT);
     }
 }

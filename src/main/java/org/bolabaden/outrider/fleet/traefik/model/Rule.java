@@ -64,12 +64,12 @@ public sealed interface Rule {
     }
 
     /**
-     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link UnnamedHosts} gets its hosts back.
+     * Parses leniently and translates into the syntax of Traefik 3. A rule with {@link HostHidingRuleRewriter} gets its hosts back.
      *
      * @throws RuleException if the text is no rule, or cannot be translated
      */
     static Rule read(String text, Syntax syntax) {
-        return new V2Translation(syntax).of(asWritten(UnnamedHosts.read(text)));
+        return new V2Translation(syntax).of(asWritten(HostHidingRuleRewriter.read(text)));
     }
 
     /** Reads a rule that may protect a host. If it is unreadable, it takes some requests of every host name in its text. */
@@ -151,17 +151,17 @@ public sealed interface Rule {
 
     /** Whether the rule takes a request for that host and path. */
     default Answer answer(String host, String path) {
-        return RulePaths.answer(this, host, path);
+        return RulePathMatcher.answer(this, host, path);
     }
 
     /** Returns true if the rule singles out that path, and takes nothing below it. A request for it may start a job. */
     default boolean isExactPath(String host, String path) {
-        return RulePaths.isExact(this, host, path);
+        return RulePathMatcher.isExact(this, host, path);
     }
 
     /** A path at which the rule takes the host's requests; empty if none was found. */
     default Optional<String> examplePath(String host) {
-        return RulePaths.example(this, host);
+        return RulePathMatcher.example(this, host);
     }
 
     /**
@@ -169,7 +169,7 @@ public sealed interface Rule {
      * host must be one that this rule {@linkplain #mayTake may match}.
      */
     default Rule restrictedTo(String host) {
-        return new HostRestriction(host).of(this);
+        return new SingleHostRuleRewriter(host).of(this);
     }
 
     /** Returns true if the rule looks at the client's address. */

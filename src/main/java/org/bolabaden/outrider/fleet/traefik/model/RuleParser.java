@@ -86,11 +86,11 @@ final class RuleParser {
 
     private Rule matcher() {
         String name = name();
-        strictFor.ifPresent(protocol -> StrictMatchers.checkName(name, protocol));
+        strictFor.ifPresent(protocol -> MatcherValidator.checkName(name, protocol));
         require("(", "expected ( after " + name);
         List<String> arguments = arguments();
         if (strictFor.isPresent()) {
-            StrictMatchers.checkArguments(name, arguments);
+            MatcherValidator.checkArguments(name, arguments);
         } else if (arguments.isEmpty()) {
             throw wrong("expected an argument of " + name);
         }

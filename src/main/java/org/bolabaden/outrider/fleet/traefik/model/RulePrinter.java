@@ -15,7 +15,7 @@ final class RulePrinter {
             case Rule.Any any -> any.parts().stream().map(RulePrinter::print).collect(Collectors.joining(" || "));
             case Rule.Not(Rule part) -> part instanceof Rule.Matcher ? "!" + print(part) : "!(" + print(part) + ")";
             case Rule.Matcher matcher ->
-                StrictMatchers.spelling(matcher.name())
+                MatcherValidator.spelling(matcher.name())
                         + matcher.arguments().stream()
                                 .map(RulePrinter::quoted)
                                 .collect(Collectors.joining(", ", "(", ")"));

@@ -22,34 +22,36 @@ final class UnknownKeys {
      * {@code http} and {@code routers}.
      */
     static List<String> of(TraefikConfigTree definition, String section, String kind) {
-        Shape.Mapping kinds =
-                (Shape.Mapping) Objects.requireNonNull(DynamicShapes.FILE.keys().get(section));
-        return of(definition, ((Shape.Named) Objects.requireNonNull(kinds.keys().get(kind))).each());
+        ConfigValueType.Mapping kinds = (ConfigValueType.Mapping)
+                Objects.requireNonNull(DynamicConfigSchema.FILE.keys().get(section));
+        return of(
+                definition,
+                ((ConfigValueType.Named) Objects.requireNonNull(kinds.keys().get(kind))).each());
     }
 
-    static List<String> of(TraefikConfigTree definition, Shape shape) {
+    static List<String> of(TraefikConfigTree definition, ConfigValueType shape) {
         return below(definition, shape)
                 .filter(path -> !STATUS.contains(path.toLowerCase(Locale.ROOT)))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> below(TraefikConfigTree tree, Shape shape) {
+    private static Stream<String> below(TraefikConfigTree tree, ConfigValueType shape) {
         return switch (shape) {
-            case Shape.Mapping mapping ->
+            case ConfigValueType.Mapping mapping ->
                 tree.keys().stream()
                         .flatMap(key -> Optional.ofNullable(mapping.keys().get(key.toLowerCase(Locale.ROOT)))
                                 .map(known -> below(tree, key, known))
                                 .orElseGet(() -> Stream.of(key)));
-            case Shape.Named named -> tree.keys().stream().flatMap(key -> below(tree, key, named.each()));
-            case Shape.Many many -> tree.items().stream().flatMap(item -> below(item, many.each()));
-            case Shape.Since since -> below(tree, since.shape());
-            case Shape.Plain plain -> tree.keys().stream();
-            case Shape.Any any -> Stream.empty();
+            case ConfigValueType.Named named -> tree.keys().stream().flatMap(key -> below(tree, key, named.each()));
+            case ConfigValueType.Many many -> tree.items().stream().flatMap(item -> below(item, many.each()));
+            case ConfigValueType.Since since -> below(tree, since.shape());
+            case ConfigValueType.Plain plain -> tree.keys().stream();
+            case ConfigValueType.Any any -> Stream.empty();
         };
     }
 
-    private static Stream<String> below(TraefikConfigTree tree, String key, Shape shape) {
+    private static Stream<String> below(TraefikConfigTree tree, String key, ConfigValueType shape) {
         return below(tree.at(key), shape).map(path -> key + "." + path);
     }
 }

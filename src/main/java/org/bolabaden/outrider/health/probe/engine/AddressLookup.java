@@ -14,7 +14,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
  */
 record AddressLookup(
         Resolver resolver,
-        ProxiedNames proxied,
+        ProxyResolvedNameWatcher proxied,
         DueQueue<TimedTask> deadlines,
         LongSupplier clock,
         CheckScheduler checks) {

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.FailureReasons;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.probe.socket.CheckSocket;
@@ -58,13 +58,13 @@ final class CheckConnection extends TimedTask {
     long tlsNanos;
     long firstByteNanos;
     int status;
-    PeerDetails observed = PeerDetails.NOTHING;
+    ProbeTargetDetails observed = ProbeTargetDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
     private final @Nullable HangUpWatch watch;
 
     /** Set only for a check that goes through a node's edge. */
-    private final @Nullable EdgeHandshake edge;
+    private final @Nullable HandshakeBudgetTracker edge;
 
     private final ProbeLoop host;
     private CheckSocket channel;
@@ -82,7 +82,7 @@ final class CheckConnection extends TimedTask {
         this.host = host;
         this.whenReady = () -> host.ready(this);
         this.watch = plan.asksForPortAlone() ? target.hangUpsAt(address.orElseThrow()) : null;
-        this.edge = EdgeHandshake.of(target);
+        this.edge = HandshakeBudgetTracker.of(target);
         this.openedNanos = host.now();
         this.stepNanos = openedNanos;
     }
@@ -174,7 +174,7 @@ final class CheckConnection extends TimedTask {
             edge.timedOut(now);
         }
         if (plan.overDatagrams() && firstByteNanos == 0) {
-            observed = PeerDetails.SILENCE;
+            observed = ProbeTargetDetails.SILENCE;
         }
         end(
                 switch (stage) {
@@ -241,10 +241,10 @@ final class CheckConnection extends TimedTask {
             host.running().prolong(this, at() + ROUND_TRIPS * connectNanos);
         }
         if (plan.proxyProtocol != 0 && !plan.overDatagrams()) {
-            ProxyHeader.send(plan.proxyProtocol, channel, address.orElseThrow());
+            ProxyProtocolHeader.send(plan.proxyProtocol, channel, address.orElseThrow());
         }
         Prober.Source source = conversations;
-        TlsPeer tls = plan.tls;
+        ExpectedTlsIdentity tls = plan.tls;
         if (watch != null) {
             stay(watch);
         } else if (source == null) {
@@ -301,7 +301,7 @@ final class CheckConnection extends TimedTask {
                 if (edge != null) {
                     edge.answered();
                 }
-                observed = PeerDetails.certificate(handshaking.wire.certificateExpiry());
+                observed = ProbeTargetDetails.certificate(handshaking.wire.certificateExpiry());
                 introduce(new Talking(handshaking.wire, handshaking.conversation));
             }
         }

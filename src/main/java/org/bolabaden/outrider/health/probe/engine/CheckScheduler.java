@@ -32,7 +32,7 @@ final class CheckScheduler {
     private final ProbeLoop loop;
     private final AddressLookup names;
     private final ResultDispatcher reports;
-    private final ResourceLimits limits;
+    private final ResourceLimitReporter limits;
 
     /**
      * Makes a scheduler without checks.
@@ -43,10 +43,10 @@ final class CheckScheduler {
             int maxConcurrent,
             ProbeLoop loop,
             Resolver resolver,
-            ProxiedNames proxied,
+            ProxyResolvedNameWatcher proxied,
             Commands commands,
             ResultDispatcher reports,
-            ResourceLimits limits) {
+            ResourceLimitReporter limits) {
         this.loop = loop;
         this.names = new AddressLookup(resolver, proxied, deadlines, loop::now, this);
         this.reports = reports;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +109,7 @@ final class CombinedCheck extends TimedTask {
         }
         Optional<InetSocketAddress> address =
                 rule == Rule.EACH_ADDRESS ? decisive.address() : target.reported(target.address());
-        PeerDetails observed = new PeerDetails(
+        ProbeTargetDetails observed = new ProbeTargetDetails(
                 results()
                         .flatMap(result -> result.observed().certificateExpiry().stream())
                         .min(Comparator.naturalOrder()),

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.health.probe.engine;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import org.bolabaden.outrider.health.probe.PeerDetails;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.support.process.Commands;
 import org.bolabaden.outrider.support.process.Commands.Result;
 
@@ -57,7 +57,8 @@ final class CommandCheck extends TimedTask {
                 ExternalCommand.judge(end),
                 target.reported(target.address()),
                 0,
-                PeerDetails.said(ExternalCommand.said(target.plan.command().words(), end)));
+                ProbeTargetDetails.said(
+                        ExternalCommand.said(target.plan.command().words(), end)));
     }
 
     /** Stops the command. Its result comes only when it has ended, so two commands for one backend never overlap. */

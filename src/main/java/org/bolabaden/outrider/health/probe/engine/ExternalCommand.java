@@ -15,7 +15,7 @@ import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 import org.bolabaden.outrider.support.process.Commands;
 import org.bolabaden.outrider.support.process.Commands.Result;
 
@@ -97,7 +97,7 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
         if (first.isBlank()) {
             return "";
         }
-        String shown = ProgramOutput.about(String.join(" ", words)).shown(first);
+        String shown = ProgramOutputRedactor.about(String.join(" ", words)).shown(first);
         return PrintableText.escaped(shown, LONGEST_LINE);
     }
 

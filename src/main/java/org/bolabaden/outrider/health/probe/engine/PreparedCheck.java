@@ -23,7 +23,7 @@ import org.bolabaden.outrider.health.probe.protocols.TcpProber;
 import org.bolabaden.outrider.health.probe.protocols.TlsProber;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Everything about a backend's check that is the same every time, worked out once: the request's bytes above all. */
@@ -46,7 +46,7 @@ final class PreparedCheck {
     /** Creates the prober for each run; null if the check only connects. */
     final Prober.@Nullable Source conversations;
     /** The identity that the backend must prove over TLS; null without TLS. */
-    final @Nullable TlsPeer tls;
+    final @Nullable ExpectedTlsIdentity tls;
     /** The version of the PROXY protocol that each connection begins with; 0: none. */
     final int proxyProtocol;
     /** The command of an {@code exec} check; null for the checks that Outrider makes itself. */
@@ -54,14 +54,14 @@ final class PreparedCheck {
     /** The parts of a composite check; empty for a simple check. */
     final List<PreparedCheck> parts;
 
-    private PreparedCheck(Backend backend, Prober.@Nullable Source conversations, @Nullable TlsPeer tls) {
+    private PreparedCheck(Backend backend, Prober.@Nullable Source conversations, @Nullable ExpectedTlsIdentity tls) {
         this(backend, conversations, tls, null, List.of());
     }
 
     private PreparedCheck(
             Backend backend,
             Prober.@Nullable Source conversations,
-            @Nullable TlsPeer tls,
+            @Nullable ExpectedTlsIdentity tls,
             @Nullable ExternalCommand command,
             List<PreparedCheck> parts) {
         this(
@@ -76,7 +76,7 @@ final class PreparedCheck {
     private PreparedCheck(
             Backend backend,
             Prober.@Nullable Source conversations,
-            @Nullable TlsPeer tls,
+            @Nullable ExpectedTlsIdentity tls,
             @Nullable ExternalCommand command,
             List<PreparedCheck> parts,
             Duration timeout) {
@@ -98,7 +98,7 @@ final class PreparedCheck {
     static PreparedCheck of(Backend backend, ProbeSettings settings) {
         return switch (backend.check()) {
             case Check.Tcp tcp -> {
-                TlsPeer peer = tlsPeer(backend, false, Optional.empty(), false);
+                ExpectedTlsIdentity peer = tlsPeer(backend, false, Optional.empty(), false);
                 Prober.Source spoken = TcpProber.Source.of(tcp);
                 boolean handshakeAlone = spoken == null && peer != null;
                 yield new PreparedCheck(backend, handshakeAlone ? new TlsProber.Source(Duration.ZERO) : spoken, peer);
@@ -124,7 +124,7 @@ final class PreparedCheck {
                                 .map(part -> of(backend.with(part), settings))
                                 .toList());
             case Check.Grpc grpc -> {
-                TlsPeer tls = tlsPeer(backend, isTls(backend), grpc.host(), true);
+                ExpectedTlsIdentity tls = tlsPeer(backend, isTls(backend), grpc.host(), true);
                 String host = hostHeader(backend, grpc.host(), settings);
                 yield new PreparedCheck(
                         backend, GrpcProber.Source.of(grpc, host, tls != null, settings.userAgent()), tls);
@@ -133,7 +133,8 @@ final class PreparedCheck {
                 String host = hostHeader(backend, check.request().host(), settings);
                 boolean http2 = check.speaksHttp2()
                         || (backend.wire().http2() && !check.common().elsewhere());
-                TlsPeer tls = tlsPeer(backend, isTls(backend), check.request().host(), http2);
+                ExpectedTlsIdentity tls =
+                        tlsPeer(backend, isTls(backend), check.request().host(), http2);
                 String scheme = tls == null ? "http" : "https";
                 Prober.Source http =
                         HttpProber.Source.of(check.request(), check.expect(), scheme, host, settings.userAgent());
@@ -242,23 +243,25 @@ final class PreparedCheck {
                 : common.of(backend.id().endpoint()).toString();
     }
 
-    private static @Nullable TlsPeer tlsPeer(Backend backend, boolean standard, Optional<String> host, boolean http2) {
-        Optional<CheckTls> own = backend.check().tls();
-        if (!own.map(CheckTls::wanted).orElse(standard)) {
+    private static @Nullable ExpectedTlsIdentity tlsPeer(
+            Backend backend, boolean standard, Optional<String> host, boolean http2) {
+        Optional<HealthCheckTlsSettings> own = backend.check().tls();
+        if (!own.map(HealthCheckTlsSettings::wanted).orElse(standard)) {
             return null;
         }
-        String name = own.flatMap(CheckTls::serverName)
+        String name = own.flatMap(HealthCheckTlsSettings::serverName)
                 .or(backend.upstreamTls()::serverName)
                 .or(() -> host)
                 .orElseGet(() -> backend.url()
                         .map(url -> urlHost(backend, url))
                         .orElse(backend.check().common().of(backend.address()).host()));
-        return new TlsPeer(
+        return new ExpectedTlsIdentity(
                 name,
-                own.flatMap(CheckTls::ca).or(backend.upstreamTls()::ca),
-                own.flatMap(CheckTls::credentials),
+                own.flatMap(HealthCheckTlsSettings::ca).or(backend.upstreamTls()::ca),
+                own.flatMap(HealthCheckTlsSettings::credentials),
                 http2,
-                backend.wire().verified() || own.flatMap(CheckTls::ca).isPresent());
+                backend.wire().verified()
+                        || own.flatMap(HealthCheckTlsSettings::ca).isPresent());
     }
 
     private static String urlHost(Backend backend, URI url) {

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.ProbeStatistics;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.LastResults;
+import org.bolabaden.outrider.support.observe.MemoizedResults;
 
 /**
  * Checks backends on their schedules, on one thread and one selector: thousands of checks a second cost little more
@@ -46,7 +46,7 @@ public final class ProbeEngine implements Stage {
     private final AtomicLong asked = new AtomicLong();
     private final ProbeLoop loop;
     private final Thread thread;
-    private final LastResults<BackendId, PreparedCheck> lastPrepared = new LastResults<>();
+    private final MemoizedResults<BackendId, PreparedCheck> lastPrepared = new MemoizedResults<>();
     private List<PreparedCheck> listed = List.of();
     private final Map<ServiceName, List<PreparedCheck>> unlisted = new LinkedHashMap<>();
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.socket.CheckSockets;
@@ -44,10 +44,10 @@ final class ProbeLoop implements Runnable {
     private final Executor workers;
     private final Resolver resolver;
 
-    private final ProxiedNames proxied;
+    private final ProxyResolvedNameWatcher proxied;
 
     private final ProbeCounters counters;
-    private final OncePerMinute bugs;
+    private final ProblemLogThrottle bugs;
     private final CheckScheduler checks;
     final TlsContexts tls;
 
@@ -61,9 +61,9 @@ final class ProbeLoop implements Runnable {
         this.tls = new TlsContexts(settings.tls());
         DescriptorShortage shortage = new DescriptorShortage();
         NameService names = workers.names();
-        AddressRule rule = settings.addresses();
+        AllowedAddressPolicy rule = settings.addresses();
         this.resolver = resolver(workers, name -> rule.require(name, names.resolve(name)), shortage, this::moved);
-        this.proxied = new ProxiedNames(
+        this.proxied = new ProxyResolvedNameWatcher(
                 resolver(
                         workers,
                         name -> rule.requireForProxies(names.resolve(name)),
@@ -71,7 +71,7 @@ final class ProbeLoop implements Runnable {
                         (host, addresses) -> {}),
                 rule);
         this.counters = counters;
-        this.bugs = new OncePerMinute(events);
+        this.bugs = new ProblemLogThrottle(events);
         this.sockets = CheckSockets.open();
 
         ResultDispatcher dispatcher = new ResultDispatcher(listener, events);
@@ -82,7 +82,7 @@ final class ProbeLoop implements Runnable {
                 proxied,
                 workers.commands(),
                 dispatcher,
-                new ResourceLimits(events, counters, shortage));
+                new ResourceLimitReporter(events, counters, shortage));
     }
 
     private Resolver resolver(Workers workers, NameService names, DescriptorShortage shortage, Resolver.Moves moves) {

@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.jspecify.annotations.Nullable;
@@ -314,7 +314,7 @@ final class Resolver {
     }
 
     private static String word(Exception failure) {
-        if (AddressRule.LOOPBACK.equals(failure.getMessage())) {
+        if (AllowedAddressPolicy.LOOPBACK.equals(failure.getMessage())) {
             return FailureReason.LOOPBACK;
         }
         return HostResolver.isDenied(failure) ? NOT_FOUND : "failed";

@@ -24,7 +24,7 @@ final class RunningChecks {
     private final DueQueue<TimedTask> deadlines;
     private final Commands commands;
     private final ResultDispatcher reports;
-    private final ResourceLimits limits;
+    private final ResourceLimitReporter limits;
     private final CheckScheduler checks;
 
     RunningChecks(
@@ -33,7 +33,7 @@ final class RunningChecks {
             DueQueue<TimedTask> deadlines,
             Commands commands,
             ResultDispatcher reports,
-            ResourceLimits limits,
+            ResourceLimitReporter limits,
             CheckScheduler checks) {
         int budget = DescriptorBudget.ofThisProcess();
         this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));

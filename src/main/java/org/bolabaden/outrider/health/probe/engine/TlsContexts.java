@@ -14,12 +14,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.bolabaden.outrider.support.names.HostName;
-import org.bolabaden.outrider.support.tls.AnyCertificate;
 import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
-import org.bolabaden.outrider.support.tls.CheckTls;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.bolabaden.outrider.support.tls.PemFiles.Stamp;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
+import org.bolabaden.outrider.support.tls.TrustAllManager;
 
 /**
  * Supplies the TLS contexts of checks: the trusted CAs (only those of a CA file, or else the system's) and the client
@@ -39,7 +39,7 @@ final class TlsContexts {
     /** What a context is made of. It has the host name only if the JDK cannot verify that. */
     private record Needed(
             Optional<Path> authorities,
-            Optional<CheckTls.Credentials> credentials,
+            Optional<HealthCheckTlsSettings.Credentials> credentials,
             boolean verified,
             Optional<String> host) {}
 
@@ -59,7 +59,7 @@ final class TlsContexts {
      *
      * @throws PemFiles.UnreadableException if a CA or certificate file cannot be used
      */
-    SSLEngine engine(TlsPeer peer, int port) throws SSLException {
+    SSLEngine engine(ExpectedTlsIdentity peer, int port) throws SSLException {
         String name = peer.name();
         SSLEngine engine = of(peer).createSSLEngine(name, port);
         engine.setUseClientMode(true);
@@ -78,7 +78,7 @@ final class TlsContexts {
         return engine;
     }
 
-    private SSLContext of(TlsPeer peer) {
+    private SSLContext of(ExpectedTlsIdentity peer) {
         Needed files = new Needed(peer.authorities(), peer.credentials(), peer.verified(), unusualName(peer));
         if (files.verified && files.authorities.isEmpty() && files.credentials.isEmpty() && files.host.isEmpty()) {
             return system.get();
@@ -102,7 +102,8 @@ final class TlsContexts {
     }
 
     private static SSLContext read(Needed files) {
-        TrustManager[] trust = files.verified ? HostRoots.managers(files.authorities) : AnyCertificate.managers();
+        TrustManager[] trust =
+                files.verified ? SystemTrustManager.managers(files.authorities) : TrustAllManager.managers();
         KeyManager[] keys = files.credentials.map(PemFiles::credentials).orElse(null);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -119,7 +120,7 @@ final class TlsContexts {
         }
     }
 
-    private static Optional<String> unusualName(TlsPeer peer) {
+    private static Optional<String> unusualName(ExpectedTlsIdentity peer) {
         return Optional.of(peer.name()).filter(name -> peer.verified() && name.contains("_"));
     }
 }

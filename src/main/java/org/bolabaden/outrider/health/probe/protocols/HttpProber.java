@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class HttpProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, PeerDetails observed) {
+    public NextStep connected(Instant now, ProbeTargetDetails observed) {
         return source.said;
     }
 
@@ -156,7 +156,7 @@ public final class HttpProber implements Prober {
         if (other != NextStep.PASSED) {
             return other;
         }
-        if (source.request.countsHops() && status == Hops.ABSENT) {
+        if (source.request.countsHops() && status == HopHeaders.ABSENT) {
             return new NextStep.Failed(Kind.ABSENT);
         }
         if (!wanted.expectation.status().contains(status)) {

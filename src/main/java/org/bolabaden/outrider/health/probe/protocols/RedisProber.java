@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.support.redis.RedisProtocolException;
 import org.bolabaden.outrider.support.redis.Reply;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -57,7 +57,7 @@ public final class RedisProber implements Prober {
     }
 
     @Override
-    public NextStep connected(Instant now, PeerDetails observed) {
+    public NextStep connected(Instant now, ProbeTargetDetails observed) {
         return source.introduction(now, asked);
     }
 

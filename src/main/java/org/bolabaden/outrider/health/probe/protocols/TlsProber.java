@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import org.bolabaden.outrider.health.probe.FailureReasons;
-import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 
 /**
  * A check that consists of the TLS handshake alone. The certificate must stay valid for at least {@code minValidity}.
  */
 public record TlsProber(Duration minValidity) implements Prober {
     @Override
-    public NextStep connected(Instant now, PeerDetails observed) {
+    public NextStep connected(Instant now, ProbeTargetDetails observed) {
         boolean soon = observed.certificateExpiry()
                 .filter(expiry -> expiry.isBefore(now.plus(minValidity)))
                 .isPresent();

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.probe.socket;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.bolabaden.outrider.support.process.Build;
+import org.bolabaden.outrider.support.process.NativeImageDetector;
 
 /** Linux's {@code syscall(2)} on x86-64, and a piece of memory that the calls' arguments can point into. */
 interface SystemCalls {
@@ -18,7 +18,7 @@ interface SystemCalls {
         if (!"Linux".equals(System.getProperty("os.name")) || !"amd64".equals(System.getProperty("os.arch"))) {
             return Optional.empty();
         }
-        if (Build.IS_NATIVE) {
+        if (NativeImageDetector.IS_NATIVE) {
             return Optional.of(new NativeSystemCalls());
         }
         return SystemCalls.class.getModule().isNativeAccessEnabled()

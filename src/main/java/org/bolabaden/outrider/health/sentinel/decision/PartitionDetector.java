@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param healthy whether the Sentinels answered when a replica last acknowledged, and have been calm since
  * @param cut empty: the primary is not cut off
  */
-record PartitionDetector(ReplicaAcks acks, MajorityContact sentinels, boolean healthy, Optional<Cut> cut) {
+record PartitionDetector(ReplicaAcks acks, LastQuorumContact sentinels, boolean healthy, Optional<Cut> cut) {
     // The time that the Sentinels have to answer; longer than a round trip within a continent. With 300 ms, a cut still
     // lost at least half as many writes as without Outrider.
     private static final Duration ANSWER = Duration.ofMillis(150);
@@ -44,7 +44,7 @@ record PartitionDetector(ReplicaAcks acks, MajorityContact sentinels, boolean he
     record Cut(Instant since, long written) {}
 
     static PartitionDetector begin(Instant now) {
-        return new PartitionDetector(ReplicaAcks.NONE, MajorityContact.at(now), false, Optional.empty());
+        return new PartitionDetector(ReplicaAcks.NONE, LastQuorumContact.at(now), false, Optional.empty());
     }
 
     /**
@@ -53,7 +53,7 @@ record PartitionDetector(ReplicaAcks acks, MajorityContact sentinels, boolean he
      */
     PartitionDetector resumed(Instant now) {
         return new PartitionDetector(
-                ReplicaAcks.NONE, MajorityContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
+                ReplicaAcks.NONE, LastQuorumContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
     }
 
     /**

@@ -38,7 +38,7 @@ public record SavedPrimary(ServiceName service, String source, CurrentPrimary st
         return switch (detector) {
             case MasterTracker tracker -> bySentinels(tracker.followed().master());
             case RolePrimaryDetector _ -> BY_ROLE;
-            case ConfiguredPrimary _ -> "by hand";
+            case StaticPrimaryDetector _ -> "by hand";
         };
     }
 }

@@ -125,7 +125,7 @@ final class SentinelRisks {
         watching.keySet().retainAll(working.keySet());
         watching.forEach((at, said) -> withoutReplicas(at, said).ifPresent(risks::add));
         known.sentinelsThat(said -> said.timers().tilt()).forEach(at -> risks.add(tilted(at)));
-        SentinelVotes votes = new SentinelVotes(known.followed(), primary, working, watching);
+        SentinelVotingRisks votes = new SentinelVotingRisks(known.followed(), primary, working, watching);
         return Stream.concat(risks.stream(), votes.risks());
     }
 

@@ -47,7 +47,7 @@ final class RoleSession {
     private final ConnectionTarget place;
     private final RedisConnector dialer;
     private final InstantSource clock;
-    private final RoleSet listener;
+    private final RoleSessions listener;
 
     private int failedAttempts;
     private boolean urgent;
@@ -63,7 +63,7 @@ final class RoleSession {
     private boolean closed;
     private @Nullable PrimaryPoller questions;
 
-    RoleSession(ConnectionTarget place, RedisConnector dialer, InstantSource clock, RoleSet listener) {
+    RoleSession(ConnectionTarget place, RedisConnector dialer, InstantSource clock, RoleSessions listener) {
         this.place = place;
         this.dialer = dialer;
         this.clock = clock;
@@ -217,7 +217,7 @@ final class RoleSession {
         Duration longest = why instanceof RedisProtocolException
                 ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR
                 : urgent ? LONGEST_URGENT_WAIT : LONGEST_WAIT;
-        wake(ReconnectPause.after(
+        wake(ReconnectBackoff.after(
                 failedAttempts, longest, ThreadLocalRandom.current().nextDouble()));
         failedAttempts++;
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
@@ -61,7 +61,7 @@ public class SentinelConnector implements InboundConnector {
     private final WorkerExecutor fileWorkers;
     private volatile @Nullable Sessions sessions;
 
-    private record Sessions(RedisConnector dialer, SentinelSet sentinels, RoleSet roles) {}
+    private record Sessions(RedisConnector dialer, SentinelSessions sentinels, RoleSessions roles) {}
 
     /** Creates the connector on the stages' event loop. */
     public SentinelConnector(@Identifier("stages") Vertx vertx) {
@@ -82,7 +82,7 @@ public class SentinelConnector implements InboundConnector {
      * @param addresses which addresses of a host name may be connected to
      * @param events is told of Sentinels that are lost and found
      */
-    public void start(AddressRule addresses, EventSink events) {
+    public void start(AllowedAddressPolicy addresses, EventSink events) {
         InstantSource clock = InstantSource.system();
         HostResolver names = new HostResolver(
                 nameWorkers,
@@ -93,8 +93,8 @@ public class SentinelConnector implements InboundConnector {
                 new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new PasswordlessServers(events));
         sessions = new Sessions(
                 dialer,
-                new SentinelSet(dialer, names, buffer, clock, events),
-                new RoleSet(dialer, names, buffer, clock));
+                new SentinelSessions(dialer, names, buffer, clock, events),
+                new RoleSessions(dialer, names, buffer, clock));
     }
 
     /**

@@ -56,7 +56,7 @@ final class SentinelSession {
 
     private final ConnectionTarget place;
     private final RedisConnector dialer;
-    private final SentinelSet listener;
+    private final SentinelSessions listener;
     private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
 
     private final ReplicaQuery replicas = new ReplicaQuery();
@@ -79,7 +79,7 @@ final class SentinelSession {
     private Deadline nextPing = Deadline.now();
     private boolean closed;
 
-    SentinelSession(ConnectionTarget place, RedisConnector dialer, SentinelSet listener) {
+    SentinelSession(ConnectionTarget place, RedisConnector dialer, SentinelSessions listener) {
         this.place = place;
         this.dialer = dialer;
         this.listener = listener;
@@ -388,7 +388,7 @@ final class SentinelSession {
         useful = false;
         listener.down(this, ConnectionError.why(why));
         Duration longest = why instanceof RedisProtocolException ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR : LONGEST_WAIT;
-        Duration wait = ReconnectPause.after(
+        Duration wait = ReconnectBackoff.after(
                 failedAttempts, longest, ThreadLocalRandom.current().nextDouble());
         dialer.vertx().setTimer(Math.max(1, wait.toMillis()), fired -> connect());
     }

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.peers.Admission;
-import org.bolabaden.outrider.fleet.peers.PeerCall;
-import org.bolabaden.outrider.fleet.peers.proof.AnswerProof;
+import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
+import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.proof.Nonces;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
-import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.stages.Stages;
 
 /**
@@ -35,11 +35,11 @@ public class PeerAuthentication {
 
     private final Stages stages;
     private final TokenCheck tokens;
-    private final ConnectionLimit connections;
+    private final ConnectionTimeouts connections;
     private final PeerToken token;
     private final Nonces nonces;
 
-    PeerAuthentication(Stages stages, TokenCheck tokens, ConnectionLimit connections) {
+    PeerAuthentication(Stages stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.stages = stages;
         this.tokens = tokens;
         this.connections = connections;
@@ -72,12 +72,12 @@ public class PeerAuthentication {
         }
 
         /**
-         * Returns the value of {@link AnswerProof#HEADER}, which proves to the peer that the response comes from this
+         * Returns the value of {@link AuthenticationInfoHeader#HEADER}, which proves to the peer that the response comes from this
          * sidecar.
          */
         public Optional<String> proof(int status, String tag, String body) {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-            return nonce.map(next -> new AnswerProof(
+            return nonce.map(next -> new AuthenticationInfoHeader(
                             next, asked.map(proven -> proven.key().proofOf(proven.question(), status, tag, bytes)))
                     .header());
         }
@@ -93,7 +93,7 @@ public class PeerAuthentication {
      * @throws NotAuthorizedException when a token is configured and the request does not show that its sender knows it
      */
     public Visitor admit(HttpServerRequest request) {
-        if (Callers.isOperator(request)) {
+        if (CallerResolver.isOperator(request)) {
             return Visitor.ANYBODY;
         }
         return stages.settings()
@@ -125,11 +125,12 @@ public class PeerAuthentication {
 
     /** Returns whether the sender of an admitted request is a node of the fleet, and takes note of its call. */
     public Admission admission(HttpServerRequest request) {
-        return Callers.isOperator(request)
+        return CallerResolver.isOperator(request)
                 ? Admission.LISTED
                 : stages.peers()
                         .membership()
-                        .admit(PeerCall.read(request.getHeader(PeerCall.HEADER), Callers.address(request)));
+                        .admit(CallingPeerInfo.read(
+                                request.getHeader(CallingPeerInfo.HEADER), CallerResolver.address(request)));
     }
 
     private Visitor admit(Path file, HttpServerRequest request) {
@@ -151,7 +152,7 @@ public class PeerAuthentication {
         PeerRequest question = signed.question();
         if (!PeerKey.isSame(key.proofOf(question), signed.proof())) {
             if (tokens.isOneTooMany(request)) {
-                throw new TooManyWrongTokensException(Callers.address(request), true);
+                throw new TooManyWrongTokensException(CallerResolver.address(request), true);
             }
             throw unknown();
         }
@@ -172,7 +173,7 @@ public class PeerAuthentication {
         if ("outrider".equals(request.getHeader("User-Agent"))) {
             token.callers()
                     .called(
-                            InetAddress.ofLiteral(Callers.address(request)),
+                            InetAddress.ofLiteral(CallerResolver.address(request)),
                             key,
                             stages.settings().peers().interval());
         }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
-import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public class ReadAccess {
     private final Vertx vertx;
     private final Stages stages;
     private final TokenCheck tokens;
-    private final ConnectionLimit connections;
+    private final ConnectionTimeouts connections;
     private CachedTokens known = new CachedTokens(List.of(), List.of(), Optional.empty(), Deadline.now());
     private @Nullable Future<CachedTokens> reading;
 
@@ -64,7 +64,7 @@ public class ReadAccess {
     /** The status and message for a client that may not read. */
     public record Refusal(int status, String detail) {}
 
-    ReadAccess(Vertx vertx, Stages stages, TokenCheck tokens, ConnectionLimit connections) {
+    ReadAccess(Vertx vertx, Stages stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.vertx = vertx;
         this.stages = stages;
         this.tokens = tokens;
@@ -75,7 +75,7 @@ public class ReadAccess {
     public void decide(RoutingContext context, Runnable allowed, Consumer<Refusal> refused) {
         HttpServerRequest request = context.request();
         NodeSettings.Api api = stages.settings().api();
-        if (api.readTokenFile().isEmpty() || Callers.isOperator(request) || hasGuard(context)) {
+        if (api.readTokenFile().isEmpty() || CallerResolver.isOperator(request) || hasGuard(context)) {
             allowed.run();
             return;
         }
@@ -136,7 +136,7 @@ public class ReadAccess {
                     TooManyWrongTokensException.PAUSE.toMillis(),
                     later -> refused.accept(new Refusal(
                             TooManyWrongTokensException.STATUS,
-                            TooManyWrongTokensException.words(Callers.address(request)))));
+                            TooManyWrongTokensException.words(CallerResolver.address(request)))));
         } else {
             refused.accept(missing());
         }

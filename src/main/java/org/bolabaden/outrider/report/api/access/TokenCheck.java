@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.bolabaden.outrider.report.api.connections.ConnectionLimit;
+import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.secret.SecretFile;
@@ -24,11 +24,11 @@ class TokenCheck {
     private static final int LONGEST_TOKEN = 4_096;
 
     private final Stages stages;
-    private final ConnectionLimit connections;
+    private final ConnectionTimeouts connections;
     private final FailedTokenLimit attempts = new FailedTokenLimit();
     private Instant unreadableTold = Instant.EPOCH;
 
-    TokenCheck(Stages stages, ConnectionLimit connections) {
+    TokenCheck(Stages stages, ConnectionTimeouts connections) {
         this.stages = stages;
         this.connections = connections;
     }
@@ -62,7 +62,7 @@ class TokenCheck {
             // Refuse a GET without the usual delay for wrong tokens: only a few GETs are answered at once, so the delay
             // would hold up other clients.
             throw new TooManyWrongTokensException(
-                    Callers.address(request), request.method().equals(HttpMethod.GET));
+                    CallerResolver.address(request), request.method().equals(HttpMethod.GET));
         }
         throw new NotAuthorizedException(remedy, "Bearer");
     }
@@ -74,7 +74,7 @@ class TokenCheck {
 
     /** Counts a wrong token, and returns whether its address had already sent too many. */
     boolean isOneTooMany(HttpServerRequest request) {
-        String caller = Callers.address(request);
+        String caller = CallerResolver.address(request);
         Instant now = Instant.now();
         if (attempts.isExhausted(caller, now)) {
             return true;

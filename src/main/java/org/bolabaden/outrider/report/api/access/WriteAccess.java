@@ -17,9 +17,9 @@ import org.bolabaden.outrider.report.stages.Stages;
 public class WriteAccess {
     private final Stages stages;
     private final TokenCheck tokens;
-    private final Callers callers;
+    private final CallerResolver callers;
 
-    WriteAccess(Stages stages, TokenCheck tokens, Callers callers) {
+    WriteAccess(Stages stages, TokenCheck tokens, CallerResolver callers) {
         this.stages = stages;
         this.tokens = tokens;
         this.callers = callers;
@@ -33,7 +33,7 @@ public class WriteAccess {
      * @throws ForbiddenException when no token is configured and the request comes from elsewhere
      */
     public void require(HttpServerRequest request) {
-        if (Callers.isOperator(request)) {
+        if (CallerResolver.isOperator(request)) {
             return;
         }
         Optional<Path> file = stages.settings().api().tokenFile();

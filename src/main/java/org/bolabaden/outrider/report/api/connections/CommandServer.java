@@ -12,7 +12,7 @@ public final class CommandServer {
     private static final long LONGEST_END_MILLIS = 500;
 
     private final UnixSocketServer server;
-    private final AcceptedConnections arrivals = new AcceptedConnections();
+    private final ConnectionCountLimit arrivals = new ConnectionCountLimit();
     private Optional<SocketFile> file = Optional.empty();
     private Optional<Channel> listening = Optional.empty();
 

@@ -10,9 +10,9 @@ import jakarta.ws.rs.ext.Provider;
  */
 @Provider
 public class ResponseMemoryLimit implements ContainerRequestFilter {
-    private final ConnectionLimit connections;
+    private final ConnectionTimeouts connections;
 
-    ResponseMemoryLimit(ConnectionLimit connections) {
+    ResponseMemoryLimit(ConnectionTimeouts connections) {
         this.connections = connections;
     }
 

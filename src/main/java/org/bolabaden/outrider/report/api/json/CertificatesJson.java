@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.report.stages.Stages;
 
@@ -98,7 +98,7 @@ public final class CertificatesJson {
 
     static List<OfNames> sets(
             Map<String, List<CertificateFacts>> byNode, List<CertificateOrderer.Order> orders, Instant now) {
-        Map<NameSet, CertificateFacts> newest = CertificateRanking.of(
+        Map<CertificateDomains, CertificateFacts> newest = CertificateRanking.of(
                 byNode.values().stream().flatMap(List::stream).toList(), now);
         return Stream.concat(newest.keySet().stream(), orders.stream().map(CertificateOrderer.Order::names))
                 .distinct()
@@ -115,7 +115,7 @@ public final class CertificatesJson {
     }
 
     private static OfNames set(
-            NameSet names,
+            CertificateDomains names,
             Optional<CertificateFacts> newest,
             Optional<CertificateOrderer.Order> order,
             Map<String, List<CertificateFacts>> byNode,

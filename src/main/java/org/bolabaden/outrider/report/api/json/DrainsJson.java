@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.ClosedService;
+import org.bolabaden.outrider.report.stages.ServiceMaintenanceNotice;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -128,10 +128,10 @@ public final class DrainsJson {
         // A node without backends has no sessions, although HAProxy says nothing of it.
         Optional<Map<BackendId, SessionCount.Busy>> open =
                 Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
-        Optional<ClosedService> closed =
-                drain.closure().isPresent() && drain.target() instanceof DrainTarget.OfService of
-                        ? stages.services().service(of.service()).map(service -> new ClosedService(stages, service))
-                        : Optional.empty();
+        Optional<ServiceMaintenanceNotice> closed = drain.closure().isPresent()
+                        && drain.target() instanceof DrainTarget.OfService of
+                ? stages.services().service(of.service()).map(service -> new ServiceMaintenanceNotice(stages, service))
+                : Optional.empty();
         return new Drain(
                 drain.target().toString(),
                 drain.target().kind().word(),
@@ -153,10 +153,10 @@ public final class DrainsJson {
                 Optional.empty(),
                 drain.closure()
                         .map(closure -> new ClosedSite(
-                                closure.site(), closure.message(), closed.flatMap(ClosedService::look))));
+                                closure.site(), closure.message(), closed.flatMap(ServiceMaintenanceNotice::look))));
     }
 
-    private static DrainThere there(DrainId drain, Peer peer, Optional<ClosedService> closed) {
+    private static DrainThere there(DrainId drain, Peer peer, Optional<ServiceMaintenanceNotice> closed) {
         Optional<RemainingSessions> left =
                 peer.view().flatMap(view -> Optional.ofNullable(view.left().get(drain)));
         return new DrainThere(

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.frontdoor.NameLookups;
-import org.bolabaden.outrider.report.stages.JudgedState;
+import org.bolabaden.outrider.report.frontdoor.DnsPresenceCheck;
+import org.bolabaden.outrider.report.stages.NodeStateWithVerdict;
 import org.bolabaden.outrider.report.stages.Stages;
 import org.bolabaden.outrider.report.verdict.Destination;
 import org.bolabaden.outrider.report.verdict.RequestPathTracer;
@@ -60,7 +60,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
      */
     public static NameJson of(String asked, Stages stages) throws InterruptedException {
         String typed = hostOf(asked);
-        JudgedState judged = stages.verdict().judge();
+        NodeStateWithVerdict judged = stages.verdict().judge();
         Optional<PassthroughService> passed = ServiceLookup.passed(asked, stages);
         if (passed.isPresent()) {
             return of(passed.get().copies().name().host(), Optional.of(Destination.of(passed.get())), judged, stages);
@@ -88,7 +88,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);
     }
 
-    private static NameJson of(String host, Optional<Destination> to, JudgedState judged, Stages stages)
+    private static NameJson of(String host, Optional<Destination> to, NodeStateWithVerdict judged, Stages stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(
@@ -100,7 +100,7 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         if (!steps.hasFullName()) {
             return steps.all(List.of(), false);
         }
-        NameLookups.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
+        DnsPresenceCheck.Answer answer = stages.frontDoor().lookups().ask(host, LOOKUP);
         return steps.all(answer.addresses(), answer.denied());
     }
 }

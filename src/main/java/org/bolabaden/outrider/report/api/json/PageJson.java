@@ -21,9 +21,9 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
@@ -161,7 +161,7 @@ public final class PageJson {
             Stages stages,
             Verdict overview,
             Map<BackendId, BackendHealth> health,
-            Proxies proxies,
+            EffectiveBackends proxies,
             EventSilences planned,
             CopyDetails.Source details,
             boolean latency) {
@@ -198,7 +198,7 @@ public final class PageJson {
 
         private Row row(ServicePlan plan) {
             Service service = plan.service();
-            Proxies.Served served = proxies.served(plan);
+            EffectiveBackends.Served served = proxies.served(plan);
             Uptime uptime = stages.history().ofService(service.name().value());
             return new Row(
                     service.name().value(),
@@ -245,7 +245,7 @@ public final class PageJson {
                                     .orElse("/"));
         }
 
-        private Cell cell(ServerPlan server, Proxies.Served served) {
+        private Cell cell(ServerPlan server, EffectiveBackends.Served served) {
             BackendId id = server.backend().id();
             Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
             Optional<BackendVerdict> verdict = checked.map(BackendHealth::verdict);
@@ -258,7 +258,7 @@ public final class PageJson {
                             .word(),
                     server.admin().word(),
                     served.serving(server),
-                    served.out(server).map(Proxies.Out::reason),
+                    served.out(server).map(EffectiveBackends.Out::reason),
                     server.role() == ServerPlan.Role.FALLBACK,
                     served.weights(server).now(),
                     verdict.map(known -> stages.history().since(id, known).toEpochMilli()),

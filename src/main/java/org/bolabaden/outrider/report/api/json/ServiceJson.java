@@ -15,7 +15,7 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.plan.Proxies;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryStage;
@@ -101,7 +101,7 @@ public final class ServiceJson {
             int fullWeight,
             Optional<Integer> share,
             boolean serving,
-            Optional<Proxies.Out> out,
+            Optional<EffectiveBackends.Out> out,
             Optional<Instant> since,
             String reason,
             String rule,
@@ -173,11 +173,11 @@ public final class ServiceJson {
             String role,
             boolean serving,
             String reason,
-            Optional<Proxies.Out> out) {}
+            Optional<EffectiveBackends.Out> out) {}
 
     public static List<Service> services(Stages stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
-        Proxies proxies = stages.proxies();
+        EffectiveBackends proxies = stages.proxies();
         var all = stages.plan();
         ContainerAccesses accesses = new ContainerAccesses(stages);
         CopyDetails.Source details = CopyDetails.of(stages);
@@ -205,7 +205,7 @@ public final class ServiceJson {
     private static Service service(
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
-            Proxies proxies,
+            EffectiveBackends proxies,
             Stages stages,
             ContainerAccesses accesses,
             CopyDetails.Source details) {
@@ -229,7 +229,7 @@ public final class ServiceJson {
     public static Service service(
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
-            Proxies.Served served,
+            EffectiveBackends.Served served,
             Optional<PrimaryStatus> primary,
             Optional<HistoryStage> history,
             Optional<ContainerAccess> fromContainers,
@@ -266,7 +266,7 @@ public final class ServiceJson {
     private static Backend backend(
             ServicePlan plan,
             ServerPlan server,
-            Proxies.Served served,
+            EffectiveBackends.Served served,
             Optional<BackendHealth> known,
             Optional<HistoryStage> history,
             CopyDetails details) {
@@ -330,15 +330,15 @@ public final class ServiceJson {
 
     public static Plan plan(Stages stages) {
         List<PlannedServer> servers = new ArrayList<>();
-        Proxies proxies = stages.proxies();
+        EffectiveBackends proxies = stages.proxies();
         stages.plan().services().values().forEach(service -> {
-            Proxies.Served served = proxies.served(service);
+            EffectiveBackends.Served served = proxies.served(service);
             service.servers().forEach(server -> servers.add(planned(server, served)));
         });
         return new Plan(stages.plan().sequence(), servers);
     }
 
-    private static PlannedServer planned(ServerPlan server, Proxies.Served served) {
+    private static PlannedServer planned(ServerPlan server, EffectiveBackends.Served served) {
         return new PlannedServer(
                 server.backend().id().service().value(),
                 server.backend().id().endpoint().toString(),

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.report.notify.AlertmanagerBody;
-import org.bolabaden.outrider.report.notify.ChannelBodies;
 import org.bolabaden.outrider.report.notify.DiscordBody;
 import org.bolabaden.outrider.report.notify.Message;
+import org.bolabaden.outrider.report.notify.PlainTextBodies;
 
 /** The single HTTP request that delivers a message to a messaging service. */
 record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, String body) {
@@ -33,11 +33,11 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
                 post(
                         below(url, "/bot" + token + "/sendMessage"),
                         Map.of(),
-                        ChannelBodies.telegram(message, channel.room()));
-            case GOTIFY -> post(below(url, "/message"), Map.of("X-Gotify-Key", token), ChannelBodies.gotify(message));
-            case MATTERMOST -> post(url, Map.of(), ChannelBodies.mattermost(message));
-            case APPRISE -> post(url, AppriseAnswer.LOG_LEVEL, ChannelBodies.apprise(message));
-            case TEAMS -> post(url, Map.of(), ChannelBodies.teams(message));
+                        PlainTextBodies.telegram(message, channel.room()));
+            case GOTIFY -> post(below(url, "/message"), Map.of("X-Gotify-Key", token), PlainTextBodies.gotify(message));
+            case MATTERMOST -> post(url, Map.of(), PlainTextBodies.mattermost(message));
+            case APPRISE -> post(url, AppriseAnswer.LOG_LEVEL, PlainTextBodies.apprise(message));
+            case TEAMS -> post(url, Map.of(), PlainTextBodies.teams(message));
             case ALERTMANAGER ->
                 post(below(url, "/api/v2/alerts"), bearer, AlertmanagerBody.of(message, pace.repeatAfter()));
             case MATRIX ->
@@ -48,7 +48,7 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
                                 "/_matrix/client/v3/rooms/" + URLEncoder.encode(channel.room(), StandardCharsets.UTF_8)
                                         + "/send/m.room.message/" + delivery.id()),
                         bearer,
-                        ChannelBodies.matrix(message));
+                        PlainTextBodies.matrix(message));
         };
     }
 

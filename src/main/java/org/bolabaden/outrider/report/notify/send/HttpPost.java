@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.json.JsonTrees;
-import org.bolabaden.outrider.support.tls.HostRoots;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
 /** Posts one message over HTTP, and interprets the response. */
 final class HttpPost {
@@ -35,7 +35,7 @@ final class HttpPost {
         RequestOptions request = HttpCaller.request(asked.method(), asked.url())
                 .putHeader("Content-Type", "application/json; charset=utf-8");
         asked.headers().forEach(request::putHeader);
-        HttpClientOptions tls = new HttpClientOptions().setTrustOptions(HostRoots.options(ca));
+        HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(ca));
         return http.send(request, asked.body(), tls).map(HttpPost::judge);
     }
 

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.report.notify.SlackBody;
 import org.bolabaden.outrider.report.notify.WebhookBody;
 import org.bolabaden.outrider.support.http.HttpCaller;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.ProgramOutput;
+import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
 /** Delivers one message to one receiver, in that receiver's format and within a deadline. */
 public final class MessageSender {
@@ -32,7 +32,7 @@ public final class MessageSender {
     private static final Duration MAIL_DEADLINE = Duration.ofSeconds(30);
 
     private final HttpPost http;
-    private final Mail mail;
+    private final SmtpSender mail;
 
     /**
      * Creates a sender that opens its own connections.
@@ -41,7 +41,7 @@ public final class MessageSender {
      */
     public MessageSender(Vertx vertx) {
         http = new HttpPost(vertx, HTTP_DEADLINE);
-        mail = new Mail(vertx, MAIL_DEADLINE);
+        mail = new SmtpSender(vertx, MAIL_DEADLINE);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class MessageSender {
         // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
         // and that filter could hide a file name in it.
         return PrintableText.line(
-                clean.startsWith("HTTP ") ? ProgramOutput.ofAny().shown(clean) : clean, LONGEST_TOLD);
+                clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, LONGEST_TOLD);
     }
 
     private Outcome attempt(Delivery delivery, Receiver receiver, SecretFiles secrets, Duration within)

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
-import org.bolabaden.outrider.support.observe.LastResult;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.process.BootId;
 
 /**
@@ -22,7 +22,7 @@ final class ReceiverIdentity {
     private static final Pattern OF_THIS_HOST = Pattern.compile(
             "[^.:]+|.*\\.(localhost|localdomain|(docker|containers)\\.internal)|(0|127|172\\.(1[7-9]|2[0-9]|3[01]))\\.[0-9.]+|\\[::1]");
 
-    private final LastResult<String> hash = new LastResult<>();
+    private final MemoizedResult<String> hash = new MemoizedResult<>();
 
     /** Reads the receiver's files. Returns empty if it hears from every node, or if a file cannot be read. */
     Optional<String> of(Receiver.Target target) {

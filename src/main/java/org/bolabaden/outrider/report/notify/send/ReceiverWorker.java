@@ -19,7 +19,7 @@ import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.NoticeTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
-import org.bolabaden.outrider.report.notify.SenderOrder;
+import org.bolabaden.outrider.report.notify.SenderStagger;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -56,7 +56,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final Worker worker;
     private final ReceiverFault fault;
     private final Supplier<PeerLink> link;
-    private final SenderOrder sendingTurn;
+    private final SenderStagger sendingTurn;
     private final ReceiverIdentity identity = new ReceiverIdentity();
     private volatile Optional<ReceiverReport> report = Optional.empty();
     private volatile Receiver receiver;
@@ -83,7 +83,7 @@ final class ReceiverWorker implements AutoCloseable {
         this.events = events;
         this.counts = counts;
         this.fault = new ReceiverFault(receiver.name(), events);
-        this.sendingTurn = new SenderOrder(node);
+        this.sendingTurn = new SenderStagger(node);
         this.tracker = new NoticeTracker(node, ReceiverRules.of(receiver), clock.instant());
         this.worker = new Worker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);

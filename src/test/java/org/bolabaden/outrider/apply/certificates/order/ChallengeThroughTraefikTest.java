@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.AcmeOrderRouters;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
-import org.bolabaden.outrider.fleet.traefik.OrderRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -120,7 +120,7 @@ class ChallengeThroughTraefikTest {
 
             StartedFiles.WRITER.keep(
                     List.of(traefik.provided().resolve("outrider.yaml")),
-                    new OrderRouters(path, List.of(HOST), at, false, List.of()));
+                    new AcmeOrderRouters(path, List.of(HOST), at, false, List.of()));
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(curl(traefik, "GET", ChallengeRouters.PATH + TOKEN))
@@ -162,7 +162,7 @@ class ChallengeThroughTraefikTest {
             listener.answerFor(Map.of(HOST, "account"), path);
             listener.listen(at);
 
-            StartedFiles.WRITER.keep(rendered, new OrderRouters(path, List.of(HOST), at, true, List.of(NODE)));
+            StartedFiles.WRITER.keep(rendered, new AcmeOrderRouters(path, List.of(HOST), at, true, List.of(NODE)));
 
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(
@@ -172,7 +172,7 @@ class ChallengeThroughTraefikTest {
             assertThat(from(NODE, traefik, "/cart")).endsWith("401");
             assertThat(from(NODE, traefik, "/cart", "-u", "ada:password")).endsWith("418");
 
-            StartedFiles.WRITER.keep(rendered, new OrderRouters(path, List.of(HOST), at, false, List.of(NODE)));
+            StartedFiles.WRITER.keep(rendered, new AcmeOrderRouters(path, List.of(HOST), at, false, List.of(NODE)));
 
             assertThat(from(VISITOR, traefik, "/cart", "-L", "-u", "ada:password"))
                     .endsWith("418");

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Let's Encrypt as its page on rate limits describes it: each limit is a bucket that refills evenly. */
 final class LetsEncryptModel {
@@ -34,7 +34,7 @@ final class LetsEncryptModel {
     /** The type of the problem with which a validation fails. */
     String problem = "caa";
 
-    Predicate<NameSet> failsValidation = names -> false;
+    Predicate<CertificateDomains> failsValidation = names -> false;
 
     private final Duration life;
     private final Random random;
@@ -63,7 +63,7 @@ final class LetsEncryptModel {
         moved.put(certificate.fingerprint(), new RenewalWindow(now.minusSeconds(3_600), now));
     }
 
-    CertificateFacts order(NodeName account, NameSet names, Optional<CertificateFacts> replaces, Instant now)
+    CertificateFacts order(NodeName account, CertificateDomains names, Optional<CertificateFacts> replaces, Instant now)
             throws OrderException {
         boolean exempt = replaces.filter(old -> old.origin().node().equals(account))
                 .filter(old -> !replaced.contains(old.fingerprint()))
@@ -92,7 +92,7 @@ final class LetsEncryptModel {
         return issue(account, names, exempt, now);
     }
 
-    private CertificateFacts issue(NodeName account, NameSet names, boolean exempt, Instant now) {
+    private CertificateFacts issue(NodeName account, CertificateDomains names, boolean exempt, Instant now) {
         byte[] fingerprint = new byte[32];
         random.nextBytes(fingerprint);
         Instant from = now.minus(Duration.ofHours(1));

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.apply.certificates.order.LetsEncryptModel.Issue;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -281,7 +281,7 @@ class OrderTurnsTest {
     void manyNamesOfOneDomainAreOrderedFortyAWeek() {
         fleet.nodes.stream().skip(2).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 70)
-                .mapToObj(n -> new RequiredCertificate(NameSet.of("app" + n + ".example.org"), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of("app" + n + ".example.org"), false))
                 .toList();
 
         fleet.run(Duration.ofDays(6));
@@ -297,7 +297,7 @@ class OrderTurnsTest {
     void aPeerThatOffersNamesOfManyDomainsGetsAHundredAWeek() {
         fleet.nodes.stream().skip(1).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 120)
-                .mapToObj(n -> new RequiredCertificate(NameSet.of("www.example" + n + ".org"), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of("www.example" + n + ".org"), false))
                 .toList();
 
         fleet.run(Duration.ofHours(6));
@@ -310,7 +310,7 @@ class OrderTurnsTest {
     void ofMoreNamesThanABudgetEachIsIssuedOrNamesTheBudget(String pattern, String budget) {
         fleet.nodes.stream().skip(3).forEach(SimulatedOrderer::die);
         fleet.wanted = IntStream.range(0, 103)
-                .mapToObj(n -> new RequiredCertificate(NameSet.of(pattern.formatted(n)), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of(pattern.formatted(n)), false))
                 .toList();
 
         fleet.run(Duration.ofMinutes(10));
@@ -326,7 +326,7 @@ class OrderTurnsTest {
     @Test
     void anImportedCertificateSparesTheOrderUntilItsLastWeek() {
         CertificateFacts bought = new CertificateFacts(
-                NameSet.of("*.example.org"),
+                CertificateDomains.of("*.example.org"),
                 fleet.now,
                 fleet.now.plus(Duration.ofDays(90)),
                 "0".repeat(64),
@@ -346,7 +346,8 @@ class OrderTurnsTest {
         OrderPlanner book = node.book;
         Instant now = OrderingFleet.BEGIN;
         List<RequiredCertificate> wanted = IntStream.range(0, 45)
-                .mapToObj(number -> new RequiredCertificate(NameSet.of("app" + number + ".example.org"), false))
+                .mapToObj(number ->
+                        new RequiredCertificate(CertificateDomains.of("app" + number + ".example.org"), false))
                 .toList();
         node.see(wanted, List.of(), List.of(), now);
         book.claim(now);
@@ -355,7 +356,7 @@ class OrderTurnsTest {
 
         int issued = 0;
         for (; !book.underWay().isEmpty(); issued++) {
-            NameSet names = book.underWay().iterator().next();
+            CertificateDomains names = book.underWay().iterator().next();
             book.asking(names);
             book.issued(names, Optional.empty(), false, now);
             if (book.needsClaim(now)) {

@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
 /** Nodes that order from the {@link LetsEncryptModel}, in a time that jumps from one event to the next. */
 public final class OrderingFleet {
-    public static final NameSet SHOP = NameSet.of("shop.example.org");
+    public static final CertificateDomains SHOP = CertificateDomains.of("shop.example.org");
     static final Instant BEGIN = Instant.parse("2027-01-01T00:00:00Z");
 
     private static final Duration SETTLING = Duration.ofSeconds(5);

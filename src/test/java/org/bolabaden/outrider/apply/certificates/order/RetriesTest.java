@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -138,7 +138,7 @@ class RetriesTest {
     void manyFailingNamesHoldUpNoNewOne() {
         fleet.nodes.getLast().die();
         fleet.wanted = IntStream.range(0, 40)
-                .mapToObj(n -> new RequiredCertificate(NameSet.of("old" + n + ".example.org"), false))
+                .mapToObj(n -> new RequiredCertificate(CertificateDomains.of("old" + n + ".example.org"), false))
                 .toList();
         authority.problem = "connection";
         authority.failsValidation = names -> !names.equals(OrderingFleet.SHOP);

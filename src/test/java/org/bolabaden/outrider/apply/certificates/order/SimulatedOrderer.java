@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.bolabaden.outrider.apply.certificates.CertificateRanking;
-import org.bolabaden.outrider.apply.certificates.order.acme.HttpAnswers;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
 import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Times;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 
-/** A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRounds} does in between. */
+/** A node of the {@link OrderingFleet}: the real {@link OrderPlanner}, with a disk, a clock and what {@link OrderRunner} does in between. */
 final class SimulatedOrderer {
     private static final Duration QUESTIONS = Duration.ofHours(6);
 
     final NodeName name;
-    final Map<NameSet, CertificateFacts> held = new HashMap<>();
+    final Map<CertificateDomains, CertificateFacts> held = new HashMap<>();
     /** Nodes hear each other while they are on the same side. */
     int side;
 
@@ -111,7 +111,7 @@ final class SimulatedOrderer {
         return !authority.down;
     }
 
-    void order(NameSet names, Instant now) {
+    void order(CertificateDomains names, Instant now) {
         Optional<CertificateFacts> before = Optional.ofNullable(held.get(names));
         SelfTestResult test = selfTest.apply(names.names().getFirst());
         if (!book.tested(names, test.digest(), time(now))) {
@@ -134,7 +134,7 @@ final class SimulatedOrderer {
             take(issued, now);
             book.issued(names, before, replaces.isPresent(), time(now));
         } catch (OrderException failure) {
-            book.failed(names, new HttpAnswers(test, Optional.empty(), Optional.empty()).explain(failure), time(now));
+            book.failed(names, new Http01Solver(test, Optional.empty(), Optional.empty()).explain(failure), time(now));
         }
     }
 

@@ -80,7 +80,7 @@ public final class HostileProviders {
         } catch (IOException unsigned) {
             return Reading.taken().telling(String.valueOf(unsigned.getMessage()));
         } catch (BufferUnderflowException cut) {
-            // NameServer, which is between the two, takes it for an answer that is cut off.
+            // NameServerClient, which is between the two, takes it for an answer that is cut off.
             return Reading.of(false);
         }
     }

@@ -63,7 +63,7 @@ public final class NamedServer implements AutoCloseable {
         };
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
-                .until(() -> !new NameServer(new Endpoint("127.0.0.1", port))
+                .until(() -> !new NameServerClient(new Endpoint("127.0.0.1", port))
                         .query("ns.example.org", WireRecord.A, Optional.empty())
                         .answers()
                         .isEmpty());
@@ -159,7 +159,7 @@ public final class NamedServer implements AutoCloseable {
     /** The IPv4 addresses of that name, also through aliases. */
     public List<InetAddress> addresses(String name) throws IOException {
         List<InetAddress> addresses = new ArrayList<>();
-        for (WireRecord record : new NameServer(new Endpoint("127.0.0.1", port))
+        for (WireRecord record : new NameServerClient(new Endpoint("127.0.0.1", port))
                 .query(name, WireRecord.A, Optional.empty())
                 .answers()) {
             if (record.type() == WireRecord.A) {
@@ -171,7 +171,7 @@ public final class NamedServer implements AutoCloseable {
 
     /** The TXT records of that name. */
     public List<String> texts(String name) throws IOException {
-        return new NameServer(new Endpoint("127.0.0.1", port))
+        return new NameServerClient(new Endpoint("127.0.0.1", port))
                 .query(name, WireRecord.TXT, Optional.empty()).answers().stream()
                         .map(WireRecord::text)
                         .toList();

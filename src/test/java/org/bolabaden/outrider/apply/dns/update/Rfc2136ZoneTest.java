@@ -207,7 +207,7 @@ class Rfc2136ZoneTest {
                         name -> new RecordKey(name, RecordType.A),
                         name -> new DesiredRecord.Present(InetAddress.ofLiteral("203.0.113.5"))));
 
-        List<DnsStatus.OfSet> sets = ZoneUpdate.look(
+        List<DnsStatus.OfSet> sets = ZoneReconciler.look(
                 zone(), names, new DesiredRecords("node1", wishes, 60, false, false, Set.of()), ZonePlanner::plan);
 
         assertThat(sets).extracting(set -> set.plan().standing().word()).containsExactly("refused", "changing");
@@ -218,7 +218,8 @@ class Rfc2136ZoneTest {
         DesiredRecord wish = new DesiredRecord.Present(InetAddress.ofLiteral(address));
         DesiredRecords wanted =
                 new DesiredRecords(node, Map.of(new RecordKey(name, RecordType.A), wish), 60, false, true, Set.of());
-        return new ZoneUpdate(zone(), List.of(name), () -> wanted, ZonePlanner::plan, new RemovedNode("", _ -> {}))
+        return new ZoneReconciler(
+                        zone(), List.of(name), () -> wanted, ZonePlanner::plan, new RemovedNodeCleanup("", _ -> {}))
                 .run();
     }
 

@@ -21,7 +21,7 @@ public final class SimulatedKeeper {
 
     /** Brings the zone to what is wanted, as far as the rules let it. */
     public static Outcome look(Zone zone, List<String> names, Supplier<DesiredRecords> wanted) {
-        ZoneUpdate.Witness nobody = new ZoneUpdate.Witness() {
+        ZoneReconciler.Witness nobody = new ZoneReconciler.Witness() {
             @Override
             public void read(List<DnsStatus.OfSet> sets) {
                 // The zone itself is looked at.
@@ -33,7 +33,7 @@ public final class SimulatedKeeper {
             }
         };
         try {
-            new ZoneUpdate(zone, names, wanted, ZonePlanner::plan, nobody).run();
+            new ZoneReconciler(zone, names, wanted, ZonePlanner::plan, nobody).run();
             return Outcome.SETTLED;
         } catch (ZoneException failed) {
             return Outcome.FAILED;

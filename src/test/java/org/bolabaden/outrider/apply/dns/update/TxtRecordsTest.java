@@ -69,7 +69,7 @@ class TxtRecordsTest {
             assertThat(server.texts(lower.name()).contains("lower"))
                     .isEqualTo(List.of(1, 2).contains(steps.indexOf(step)));
         }
-        assertThat(new NameServer(new Endpoint("127.0.0.1", server.port()))
+        assertThat(new NameServerClient(new Endpoint("127.0.0.1", server.port()))
                         .query("shop.spf.example.org", WireRecord.A, Optional.empty())
                         .answers())
                 .as("no alias is left")
@@ -191,7 +191,7 @@ class TxtRecordsTest {
                                 Optional.empty(),
                                 directory.resolve("secrets.env")),
                         Map.of("CF_API_TOKEN", CloudflareStandIn.TOKEN),
-                        PublicRecords.caller(vertx),
+                        DnsRecordsStage.caller(vertx),
                         new RequestBudget(100, Duration.ofSeconds(1))),
                 List.of("example.org"));
     }

@@ -32,7 +32,7 @@ class PlanTranslatorTest {
     private static final int DOWN = 0;
     private static final ServerRef PEER = new ServerRef("s0", "node2:80");
 
-    private final PlanTranslator translator = new PlanTranslator(new ProxyChecks());
+    private final PlanTranslator translator = new PlanTranslator(new HaproxyCheckInference());
 
     /** Returns a plan whose services each have a server on this node, and one on a peer that stands by. */
     private static Plan plan(int services) {
@@ -68,9 +68,9 @@ class PlanTranslatorTest {
     @Test
     void aReadingWithoutNewsIsNotTranslatedAgain() {
         Plan plan = plan(2);
-        DesiredState first = translator.desired(plan, reading(2, UP, 1), Set.of(), Set.of(), UserFiles.NONE);
+        DesiredState first = translator.desired(plan, reading(2, UP, 1), Set.of(), Set.of(), UserHaproxyConfig.NONE);
 
-        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), Set.of(), UserFiles.NONE))
+        assertThat(translator.desired(plan, reading(2, UP, 3), Set.of(), Set.of(), UserHaproxyConfig.NONE))
                 .isSameAs(first);
     }
 
@@ -79,14 +79,14 @@ class PlanTranslatorTest {
         Plan plan = plan(1);
         ActualState reading = reading(1, UP, 1);
         assertThat(translator
-                        .desired(plan, reading, Set.of(), Set.of(), UserFiles.NONE)
+                        .desired(plan, reading, Set.of(), Set.of(), UserHaproxyConfig.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
                 .isEqualTo(Weight.ZERO);
 
         assertThat(translator
-                        .desired(plan, reading, Set.of(PEER), Set.of(), UserFiles.NONE)
+                        .desired(plan, reading, Set.of(PEER), Set.of(), UserHaproxyConfig.NONE)
                         .byRef()
                         .get(PEER)
                         .weight())
@@ -109,8 +109,8 @@ class PlanTranslatorTest {
         return IntStream.range(0, 3)
                 .mapToLong(_ -> {
                     long began = threads.getCurrentThreadCpuTime();
-                    DesiredState desired = new PlanTranslator(new ProxyChecks())
-                            .desired(plan, reading, Set.of(), Set.of(), UserFiles.NONE);
+                    DesiredState desired = new PlanTranslator(new HaproxyCheckInference())
+                            .desired(plan, reading, Set.of(), Set.of(), UserHaproxyConfig.NONE);
                     assertThat(desired.pools()).hasSize(2 * services);
                     return threads.getCurrentThreadCpuTime() - began;
                 })

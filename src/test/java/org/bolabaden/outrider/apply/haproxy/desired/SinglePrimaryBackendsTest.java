@@ -45,7 +45,7 @@ class SinglePrimaryBackendsTest {
                         List.of(),
                         true,
                         false))),
-                UserFiles.NONE);
+                UserHaproxyConfig.NONE);
     }
 
     @Test
@@ -96,7 +96,7 @@ class SinglePrimaryBackendsTest {
         DesiredState shared = new DesiredState(
                 List.of(new DesiredState.Pool(List.of(server(A, "node1", Admin.READY)), List.of(), false, false)));
 
-        assertThat(SinglePrimaryBackends.of(shared, UserFiles.NONE)).isSameAs(SinglePrimaryBackends.NONE);
+        assertThat(SinglePrimaryBackends.of(shared, UserHaproxyConfig.NONE)).isSameAs(SinglePrimaryBackends.NONE);
         assertThat(SinglePrimaryBackends.NONE.isEmpty()).isTrue();
     }
 }

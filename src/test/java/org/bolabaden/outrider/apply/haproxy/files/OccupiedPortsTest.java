@@ -36,7 +36,7 @@ class OccupiedPortsTest {
     private static final String TEMPLATE = "builtin:haproxy-tcp";
 
     private final List<Event> events = new ArrayList<>();
-    private final OccupiedPorts ports = new OccupiedPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
+    private final OccupiedPorts ports = new OccupiedPorts(new NetworkNamespaceCheck(OptionalLong::empty), events::add);
 
     @Test
     void theOthersAreServedWithoutIt() throws Exception {
@@ -69,7 +69,7 @@ class OccupiedPortsTest {
         try (var _ = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {
             text = rendered(taken, free, "");
         }
-        OccupiedPorts restarted = new OccupiedPorts(new HaproxyNetwork(OptionalLong::empty), events::add);
+        OccupiedPorts restarted = new OccupiedPorts(new NetworkNamespaceCheck(OptionalLong::empty), events::add);
 
         assertThat(rendered(restarted, taken, free, text)).isEqualTo(text).doesNotContain("bind 127.0.0.1:" + taken);
     }
@@ -77,7 +77,7 @@ class OccupiedPortsTest {
     @Test
     void aHaproxyWhoseProcessIsHiddenSharesOurPortsIfItsListenerIsSeen() throws Exception {
         OccupiedPorts hidden =
-                new OccupiedPorts(new HaproxyNetwork(() -> OptionalLong.of(Integer.MAX_VALUE)), events::add);
+                new OccupiedPorts(new NetworkNamespaceCheck(() -> OptionalLong.of(Integer.MAX_VALUE)), events::add);
         InetAddress loopback = InetAddress.getByName("127.0.0.1");
         try (ServerSocket other = new ServerSocket(0, 1, loopback);
                 ServerSocket haproxy = new ServerSocket(0, 1, loopback)) {

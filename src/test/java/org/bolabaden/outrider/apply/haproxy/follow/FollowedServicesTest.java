@@ -177,7 +177,7 @@ class FollowedServicesTest {
                                     Registry.EMPTY,
                                     NodeSettings.HealthChecks.DEFAULT.schedule(),
                                     haproxy.read(),
-                                    FileCheck.byBackend(servers, false))
+                                    ConfiguredHealthCheck.byBackend(servers, false))
                             .registry()
                             .backends())
                     .hasSize(5_000);

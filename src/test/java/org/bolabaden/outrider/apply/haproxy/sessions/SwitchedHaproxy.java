@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.MasterSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
-import org.bolabaden.outrider.apply.haproxy.sync.EarlierChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
@@ -60,7 +60,7 @@ final class SwitchedHaproxy implements AutoCloseable {
         applier = new RuntimeApplier(
                 new RuntimeSocket(relay.address()),
                 new ConfigurationFiles(Optional.empty(), List.of()),
-                EarlierChanges.NONE,
+                PreviousRunChanges.NONE,
                 events::add,
                 listener,
                 found -> 0,

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.apply.haproxy.files.BindAddress;
-import org.bolabaden.outrider.apply.haproxy.files.HaproxyLog;
+import org.bolabaden.outrider.apply.haproxy.files.ConfigErrorParser;
 import org.bolabaden.outrider.apply.haproxy.files.UserSections;
-import org.bolabaden.outrider.apply.haproxy.reload.ProxyNames;
+import org.bolabaden.outrider.apply.haproxy.reload.ProxySectionNames;
 import org.bolabaden.outrider.apply.haproxy.sync.RejectedCommands;
 import org.bolabaden.outrider.apply.haproxy.traffic.ServerCounters;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -76,8 +76,8 @@ public final class HostileReplies {
     }
 
     private static Reading names(byte[] input) throws UnreadableReplyException {
-        Set<String> running = ProxyNames.running(text(input).lines().toList());
-        List<String> missing = ProxyNames.defined("frontend a\nbackend redis-main\n").stream()
+        Set<String> running = ProxySectionNames.running(text(input).lines().toList());
+        List<String> missing = ProxySectionNames.defined("frontend a\nbackend redis-main\n").stream()
                 .filter(name -> !running.contains(name))
                 .toList();
         return Reading.of(missing.size() < 2).telling(missing);
@@ -116,14 +116,14 @@ public final class HostileReplies {
     private static Reading log(byte[] input) {
         List<String> lines = text(input).lines().toList();
         List<String> faults =
-                HaproxyLog.faults(lines, Map.of(Path.of("/tmp/candidate.cfg"), Path.of("/etc/haproxy.cfg")));
+                ConfigErrorParser.faults(lines, Map.of(Path.of("/tmp/candidate.cfg"), Path.of("/etc/haproxy.cfg")));
         return Reading.of(faults.isEmpty()).telling(faults);
     }
 
     /** A file of HAProxy's that a user's template made, or that was there before. */
     private static Reading file(byte[] input) {
         String text = text(input);
-        ProxyNames.defined(text);
+        ProxySectionNames.defined(text);
         List<String> lost = UserSections.lost(text, "");
         BindAddress.parse(text);
         return Reading.of(!lost.isEmpty())

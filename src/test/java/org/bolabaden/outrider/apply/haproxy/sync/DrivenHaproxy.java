@@ -48,7 +48,7 @@ public final class DrivenHaproxy implements AutoCloseable {
                 drifts.addAndGet(settings);
             }
         };
-        EarlierChanges earlier = new EarlierChanges(Optional.empty(), upgraded, false);
+        PreviousRunChanges earlier = new PreviousRunChanges(Optional.empty(), upgraded, false);
         applier = applier(haproxy.runtime(), earlier, events::add, listener, meeting, new Ticker() {
             @Override
             public long nanos() {
@@ -66,12 +66,12 @@ public final class DrivenHaproxy implements AutoCloseable {
     /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
     public static RuntimeApplier applier(
             RuntimeSocket socket, EventSink events, ApplierListener listener, RuntimeApplier.FirstMeeting meeting) {
-        return applier(socket, EarlierChanges.NONE, events, listener, meeting, Ticker.SYSTEM);
+        return applier(socket, PreviousRunChanges.NONE, events, listener, meeting, Ticker.SYSTEM);
     }
 
     static RuntimeApplier applier(
             RuntimeSocket socket,
-            EarlierChanges earlier,
+            PreviousRunChanges earlier,
             EventSink events,
             ApplierListener listener,
             RuntimeApplier.FirstMeeting meeting,

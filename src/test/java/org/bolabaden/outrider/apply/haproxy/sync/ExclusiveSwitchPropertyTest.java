@@ -18,10 +18,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
-import org.bolabaden.outrider.apply.haproxy.desired.UserFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.CountSessions;
@@ -134,7 +134,14 @@ class ExclusiveSwitchPropertyTest {
                 .toList();
         ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
         return ServerDiff.difference(
-                DesiredState.of(plan, binding, actual, actual::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
+                DesiredState.of(
+                        plan,
+                        binding,
+                        actual,
+                        actual::backup,
+                        Set.of(),
+                        new HaproxyCheckInference(),
+                        UserHaproxyConfig.NONE),
                 actual,
                 new CommandConstraints(
                         Set.of(),

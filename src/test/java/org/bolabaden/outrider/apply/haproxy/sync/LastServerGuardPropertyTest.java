@@ -17,10 +17,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
-import org.bolabaden.outrider.apply.haproxy.desired.UserFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
@@ -100,7 +100,13 @@ class LastServerGuardPropertyTest {
                     List.of(TestBackends.service(backends)), ServerMatcher::literal, now, ServerMapping.NONE);
             ServerDiff.difference(
                             DesiredState.of(
-                                    plan, binding, now, now::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
+                                    plan,
+                                    binding,
+                                    now,
+                                    now::backup,
+                                    Set.of(),
+                                    new HaproxyCheckInference(),
+                                    UserHaproxyConfig.NONE),
                             now,
                             new CommandConstraints(
                                     Set.of(),

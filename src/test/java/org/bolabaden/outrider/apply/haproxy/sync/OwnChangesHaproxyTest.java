@@ -73,7 +73,7 @@ class OwnChangesHaproxyTest {
     private void startApplier() {
         applier = DrivenHaproxy.applier(
                 haproxy.runtime(),
-                EarlierChanges.in(state, false, event -> {}),
+                PreviousRunChanges.in(state, false, event -> {}),
                 event -> {},
                 listener,
                 found -> 0,
@@ -354,10 +354,10 @@ class OwnChangesHaproxyTest {
                 throw new IllegalStateException("killed");
             }
         };
-        StateSync sync = new StateSync(
+        HaproxyReconciler sync = new HaproxyReconciler(
                 haproxy.runtime(),
                 new ConfigurationFiles(Optional.empty(), List.of()),
-                EarlierChanges.NONE,
+                PreviousRunChanges.NONE,
                 event -> {},
                 killed,
                 SinglePrimaryListener.NONE,

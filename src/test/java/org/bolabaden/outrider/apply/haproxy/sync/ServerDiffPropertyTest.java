@@ -17,10 +17,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
-import org.bolabaden.outrider.apply.haproxy.desired.ProxyChecks;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
-import org.bolabaden.outrider.apply.haproxy.desired.UserFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
@@ -180,7 +180,14 @@ class ServerDiffPropertyTest {
                 .toList();
         ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
         return ServerDiff.difference(
-                DesiredState.of(plan, binding, actual, actual::backup, Set.of(), new ProxyChecks(), UserFiles.NONE),
+                DesiredState.of(
+                        plan,
+                        binding,
+                        actual,
+                        actual::backup,
+                        Set.of(),
+                        new HaproxyCheckInference(),
+                        UserHaproxyConfig.NONE),
                 actual,
                 quirks);
     }

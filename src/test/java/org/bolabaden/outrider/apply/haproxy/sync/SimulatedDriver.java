@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.desired.RuntimeAddresses;
-import org.bolabaden.outrider.apply.haproxy.desired.ServersInUse;
+import org.bolabaden.outrider.apply.haproxy.desired.ServersUpAtStartup;
 import org.bolabaden.outrider.apply.haproxy.reload.HaproxyReload;
 import org.bolabaden.outrider.apply.haproxy.sessions.SessionShutdown;
 import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
@@ -88,7 +88,7 @@ public final class SimulatedDriver {
         applier = new RuntimeApplier(
                 socket,
                 new ConfigurationFiles(Optional.of(around.configuration()), List.of(around.configuration())),
-                EarlierChanges.NONE,
+                PreviousRunChanges.NONE,
                 around.events(),
                 ApplierListener.NONE,
                 meeting,
@@ -136,8 +136,8 @@ public final class SimulatedDriver {
     }
 
     /** Which of these services' backends HAProxy serves. */
-    public static ServersInUse adoption(ActualState found, Collection<Service> services) {
-        return ServersInUse.of(found, services);
+    public static ServersUpAtStartup adoption(ActualState found, Collection<Service> services) {
+        return ServersUpAtStartup.of(found, services);
     }
 
     /** The plan, with the addresses that HAProxy has. */

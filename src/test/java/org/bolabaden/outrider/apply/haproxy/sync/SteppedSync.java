@@ -24,7 +24,7 @@ final class SteppedSync implements AutoCloseable {
     final HaproxyProcess haproxy;
     Runnable afterNextCommands = () -> {};
     private final Path directory;
-    private StateSync sync;
+    private HaproxyReconciler sync;
     private long sequence;
     private long nanos;
 
@@ -41,10 +41,10 @@ final class SteppedSync implements AutoCloseable {
 
     /** Starts an Outrider with the state directory of that name. Its clock moves only by {@link #skip}. */
     void start(String state) throws IOException {
-        sync = new StateSync(
+        sync = new HaproxyReconciler(
                 new RuntimeSocket(haproxy.socket(), Duration.ofMinutes(1)),
                 new ConfigurationFiles(Optional.of(haproxy.file()), List.of()),
-                EarlierChanges.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
+                PreviousRunChanges.in(Files.createDirectories(directory.resolve(state)), false, _ -> {}),
                 _ -> {},
                 new ApplierListener() {
                     @Override

@@ -28,9 +28,9 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
 import org.bolabaden.outrider.health.verdicts.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.verdicts.NobodyElsewhere;
 import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanMetrics;
-import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.traffic.RequestMetrics;
 import org.bolabaden.outrider.report.traffic.ServiceTotals;
@@ -87,10 +87,11 @@ class SeriesCountTest {
         HaproxyStats read = statistics(plan);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrometheusTextWriter exposition = new PrometheusTextWriter(out);
-        new PlanMetrics(() -> plan, board::snapshot, () -> Proxies.SILENT, InstantSource.system()).write(exposition);
+        new PlanMetrics(() -> plan, board::snapshot, () -> EffectiveBackends.SILENT, InstantSource.system())
+                .write(exposition);
         new TrafficMetrics(() -> Optional.of(read), () -> plan, () -> 0).write(exposition);
-        Optional<HaproxyRequests.OfService> inHaproxy =
-                Optional.of(new HaproxyRequests.OfService(RequestCounts.NONE, true, 0));
+        Optional<HaproxyRequestCounter.OfService> inHaproxy =
+                Optional.of(new HaproxyRequestCounter.OfService(RequestCounts.NONE, true, 0));
         RequestMetrics.write(
                 exposition,
                 plan.services().keySet().stream()

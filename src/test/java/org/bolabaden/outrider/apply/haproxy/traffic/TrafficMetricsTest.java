@@ -54,7 +54,7 @@ class TrafficMetricsTest {
     private final AtomicReference<Plan> plan = new AtomicReference<>(Plan.EMPTY);
     private HaproxyProcess haproxy;
     private RuntimeApplier applier;
-    private HaproxyRequests requests;
+    private HaproxyRequestCounter requests;
     private final Map<ServiceName, RequestCounts> totals = new HashMap<>();
 
     @AfterEach
@@ -72,7 +72,7 @@ class TrafficMetricsTest {
     private void drive(HaproxyProcess.Builder builder, Plan wanted) {
         haproxy = opened(builder.start());
         applier = opened(DrivenHaproxy.applier(haproxy.runtime(), event -> {}, ApplierListener.NONE, found -> 0));
-        requests = new HaproxyRequests(haproxy.runtime(), applier);
+        requests = new HaproxyRequestCounter(haproxy.runtime(), applier);
         want(wanted);
         applier.start();
         Awaitility.await().atMost(PATIENCE).until(() -> applier.proven().isPresent());

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Test;
 
 class TemplateModelBuilderTest {
@@ -167,7 +167,7 @@ class TemplateModelBuilderTest {
                         OptionalInt.of(6379),
                         Balance.ROUNDROBIN,
                         Optional.empty(),
-                        Optional.of(new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF)),
+                        Optional.of(new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF)),
                         List.of(),
                         List.of(),
                         Stream.of(servers).map(ServerPlan::backend).toList(),

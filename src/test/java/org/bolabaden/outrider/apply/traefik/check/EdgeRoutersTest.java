@@ -34,7 +34,7 @@ class EdgeRoutersTest {
                         .problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text))))
                 .as(text)
                 .isEmpty();
-        return ValueReader.read(text, new FileFindings(template.output()))
+        return TraefikYamlReader.read(text, new FileFindings(template.output()))
                 .flatMap(root -> root.table("http"))
                 .orElseThrow();
     }

@@ -42,8 +42,8 @@ class ReferenceTest {
 
     private static List<String> ours(List<String> text) {
         FileFindings findings = new FileFindings(Path.of("reference.yaml"));
-        ValueReader.read(String.join("\n", text), findings)
-                .ifPresent(root -> ShapeCheck.check(root, TraefikDialect.USUAL.version(), findings));
+        TraefikYamlReader.read(String.join("\n", text), findings)
+                .ifPresent(root -> ValueTypeCheck.check(root, TraefikDialect.USUAL.version(), findings));
         return findings.lines();
     }
 

@@ -35,7 +35,7 @@ class TemplateTest {
                         .problems(List.of(new Candidate(template, Path.of("nowhere", ".x"), text))))
                 .isEmpty();
         FileFindings findings = new FileFindings(template.output());
-        return ValueReader.read(text, findings)
+        return TraefikYamlReader.read(text, findings)
                 .flatMap(root -> root.table("http"))
                 .orElseThrow();
     }

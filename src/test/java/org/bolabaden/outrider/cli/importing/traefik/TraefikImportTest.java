@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.Import;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
-import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
@@ -171,7 +171,8 @@ class TraefikImportTest {
                         Optional.empty()))
                 .toList();
 
-        assertThat(ServicesText.of(new Import("node1", RunningRouters.NONE).ofContainers(replicas), Registry.EMPTY))
+        assertThat(ServicesYamlWriter.of(
+                        new Import("node1", RunningRouters.NONE).ofContainers(replicas), Registry.EMPTY))
                 .contains("backends: [\"node1:8081\", \"node1:8082\"]")
                 .doesNotContain(CLOSED);
     }
@@ -203,7 +204,7 @@ class TraefikImportTest {
                 .start()) {
             traefik.awaitRouter("shop");
             RunningRouters running = RunningRouters.read(TraefikApi.at(URI.create(traefik.apiUrl()))::list);
-            String text = ServicesText.of(new Import("node1", running).ofContainers(List.of()), Registry.EMPTY);
+            String text = ServicesYamlWriter.of(new Import("node1", running).ofContainers(List.of()), Registry.EMPTY);
 
             assertThat(text)
                     .contains("basic_auth", "forward_auth", "strip_path", "5/1s", "5kB")

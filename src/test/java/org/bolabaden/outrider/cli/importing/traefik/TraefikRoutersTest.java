@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.bolabaden.outrider.cli.importing.Import;
 import org.bolabaden.outrider.cli.importing.TraefikOriginal;
-import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,7 @@ class TraefikRoutersTest {
         RunningRouters running =
                 RunningRouters.read(path -> api.path(path).valueStream().toList());
 
-        assertThat(ServicesText.of(new Import("node1", running).ofContainers(List.of()), Registry.EMPTY))
+        assertThat(ServicesYamlWriter.of(new Import("node1", running).ofContainers(List.of()), Registry.EMPTY))
                 .contains("Traefik has disabled it")
                 .doesNotContain("backends:");
     }

@@ -20,16 +20,16 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.RegistryVersion;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.ChangeGuard;
-import org.bolabaden.outrider.config.registry.running.HeldChange;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
+import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.Admission;
+import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.bolabaden.outrider.fleet.peers.Membership;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
-import org.bolabaden.outrider.fleet.peers.PeerCall;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.StatusSummary;
@@ -165,8 +165,8 @@ final class ListedNode implements ReplicationPeers {
     }
 
     private Admission admissionAt(ListedNode asked) {
-        Admission admission = asked.membership.admit(
-                PeerCall.read(earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
+        Admission admission = asked.membership.admit(CallingPeerInfo.read(
+                earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
         return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? Admission.LISTED : admission;
     }
 
@@ -206,7 +206,7 @@ final class ListedNode implements ReplicationPeers {
 
     @Override
     public String fetchEdition(NodeName peer) throws IOException {
-        PeerCall call = membership.fetchable().get(peer);
+        CallingPeerInfo call = membership.fetchable().get(peer);
         ListedNode asked = fleet.reached(
                         this, call == null ? peers.of(peer).orElseThrow().url().getHost() : call.source())
                 .orElseThrow(() -> new IOException("no answer"));
@@ -249,7 +249,7 @@ final class ListedNode implements ReplicationPeers {
     }
 
     Optional<String> held() {
-        return registry.heldChange().map(HeldChange::why);
+        return registry.heldChange().map(SuspiciousChange::why);
     }
 
     Optional<String> fault() {

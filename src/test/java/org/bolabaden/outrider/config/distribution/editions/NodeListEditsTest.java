@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.config.distribution.editions.ListedFleet.Planted;
-import org.bolabaden.outrider.config.registry.edit.NodeLines;
+import org.bolabaden.outrider.config.registry.edit.NodeReferences;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.peers.Admission;
-import org.bolabaden.outrider.fleet.peers.PeerCall;
+import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class NodeListEditsTest {
 
     private void erase(int on, int node) throws IOException, ConfigurationException, InterruptedException {
         RegistryEdit edit = new RegistryEdit(fleet.node(on).files);
-        edit.change((_, text) -> new NodeLines("node" + node, Optional.of("10.8.0." + node)).erasedFrom(text));
+        edit.change((_, text) -> new NodeReferences("node" + node, Optional.of("10.8.0." + node)).erasedFrom(text));
         edit.write();
         fleet.node(on).reload(false);
         fleet.settle();
@@ -181,11 +181,11 @@ class NodeListEditsTest {
         fleetOf(3);
         erase(1, 3);
 
-        assertThat(fleet.node(2).membership().admit(PeerCall.read(null, "10.8.0.3")))
+        assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read(null, "10.8.0.3")))
                 .isEqualTo(Admission.REMOVED);
-        assertThat(fleet.node(2).membership().admit(PeerCall.read(null, "192.0.2.1")))
+        assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read(null, "192.0.2.1")))
                 .isEqualTo(Admission.LISTED);
-        assertThat(fleet.node(2).membership().admit(PeerCall.read("node9 9180 - serving", "10.8.0.9")))
+        assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read("node9 9180 - serving", "10.8.0.9")))
                 .isEqualTo(Admission.UNLISTED);
     }
 
@@ -196,9 +196,9 @@ class NodeListEditsTest {
         fleet.node(2).start();
         save(2, fleet.whole.replace("0.2}", "0.22}"));
 
-        assertThat(fleet.node(1).membership().admit(PeerCall.read("node2 9180 - serving", "10.8.0.2")))
+        assertThat(fleet.node(1).membership().admit(CallingPeerInfo.read("node2 9180 - serving", "10.8.0.2")))
                 .isEqualTo(Admission.REMOVED);
-        assertThat(fleet.node(1).membership().admit(PeerCall.read("node2 9180 - serving", "10.8.0.22")))
+        assertThat(fleet.node(1).membership().admit(CallingPeerInfo.read("node2 9180 - serving", "10.8.0.22")))
                 .isEqualTo(Admission.LISTED);
     }
 

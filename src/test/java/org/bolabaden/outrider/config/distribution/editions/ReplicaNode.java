@@ -74,7 +74,7 @@ final class ReplicaNode {
         }
     }
 
-    Optional<Replacement> pull(ReplicaNode from) throws IOException {
+    Optional<RegistryReplaceResult> pull(ReplicaNode from) throws IOException {
         replica.finish(settings());
         accept(from.replica.text());
         return replica.finish(settings());

@@ -50,7 +50,7 @@ class RegexTest {
                 other = (int) next.invoke(null, other);
             }
             if (other != letter) {
-                assertThat(RegexFolding.isEndless("(?i)" + Character.toString(letter)))
+                assertThat(RegexCompileHangGuard.isEndless("(?i)" + Character.toString(letter)))
                         .as("U+%04X", letter)
                         .isTrue();
             }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,8 +76,8 @@ class PrimaryLoadTest {
 
         assertThat(settings.redis()).contains(login("app", "p"));
         assertThat(settings.login()).contains(login("app", "p"));
-        assertThat(settings.redisTls()).isEqualTo(CheckTls.OFF);
-        assertThat(settings.sentinelTls()).isEqualTo(CheckTls.OFF);
+        assertThat(settings.redisTls()).isEqualTo(HealthCheckTlsSettings.OFF);
+        assertThat(settings.sentinelTls()).isEqualTo(HealthCheckTlsSettings.OFF);
         assertThat(settings.isolation()).isEmpty();
     }
 
@@ -102,7 +102,7 @@ class PrimaryLoadTest {
         assertThat(both.redisTls().credentials().orElseThrow().key()).isEqualTo(directory.resolve("c.pem"));
         assertThat(both.sentinelTls()).isEqualTo(both.redisTls());
         assertThat(both.isolation()).contains(Duration.ofSeconds(90));
-        assertThat(sentinel(", tls: true, sentinel-tls: false").sentinelTls()).isEqualTo(CheckTls.OFF);
+        assertThat(sentinel(", tls: true, sentinel-tls: false").sentinelTls()).isEqualTo(HealthCheckTlsSettings.OFF);
     }
 
     @Test
@@ -123,14 +123,14 @@ class PrimaryLoadTest {
     @Test
     void aPrimaryThatIsAskedForIsAskedAsTheCheckAsks() throws ConfigurationException {
         assertThat(service(registry("    primary: role", BACKENDS), "redis").primary())
-                .contains(new PrimarySource.ByRole(Optional.empty(), CheckTls.OFF));
+                .contains(new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF));
         for (String check : new String[] {
             "{type: redis, user: app, password_file: p, tls: true}",
             "{all: [{type: tcp}, {type: redis, user: app, password_file: p, tls: true}]}"
         }) {
             assertThat(service(registry("    primary: role", "    check: " + check, BACKENDS), "redis")
                             .primary())
-                    .contains(new PrimarySource.ByRole(Optional.of(login("app", "p")), CheckTls.ON));
+                    .contains(new PrimarySource.ByRole(Optional.of(login("app", "p")), HealthCheckTlsSettings.ON));
         }
     }
 
@@ -164,7 +164,7 @@ class PrimaryLoadTest {
         assertThat(check.role()).contains(Redis.Role.READ_POOL);
         assertThat(check.maxLag()).contains(Duration.ofSeconds(10));
         assertThat(check.login()).contains(login("app", "p"));
-        assertThat(check.tls()).contains(CheckTls.ON);
+        assertThat(check.tls()).contains(HealthCheckTlsSettings.ON);
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +63,7 @@ class RegistryLoadTest {
                 .containsEntry("/nodes", "3");
         assertThat(http.expect().bodyRegex()).contains(new Regex("v[0-9]+"));
         assertThat(http.expect().identity()).containsEntry("X-Service", new HeaderValue.Matching(new Regex("^shop")));
-        assertThat(http.tls()).contains(CheckTls.ON);
+        assertThat(http.tls()).contains(HealthCheckTlsSettings.ON);
     }
 
     @Test
@@ -269,7 +269,7 @@ class RegistryLoadTest {
                         Check.Grpc.class, grpc -> assertThat(grpc.service()).isEmpty());
         assertThat(check("c.example.org")).isInstanceOfSatisfying(Check.Grpc.class, grpc -> {
             assertThat(grpc.service()).isEmpty();
-            assertThat(grpc.tls()).contains(CheckTls.ON);
+            assertThat(grpc.tls()).contains(HealthCheckTlsSettings.ON);
         });
     }
 

@@ -16,12 +16,12 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Three nodes at 10.8.0.1 to 10.8.0.3 as node1 knows them. At first node1 has a HAProxy, and has heard no other node. */
@@ -49,16 +49,16 @@ public final class HopChoicesFleet {
     }
 
     /** An entry point that believes X-Forwarded-For from these ranges. */
-    static EdgeFacts.OfEntryPoint believing(String... ranges) {
-        return new EdgeFacts.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
+    static TraefikEdgeSettings.OfEntryPoint believing(String... ranges) {
+        return new TraefikEdgeSettings.OfEntryPoint(List.of(ranges), List.of(), List.of(), List.of(), "");
     }
 
     /** The node has a HAProxy, that entry point for HTTPS, and these routes. */
-    public void has(int node, EdgeFacts.OfEntryPoint entryPoint, OfferedRoute... routes) {
+    public void has(int node, TraefikEdgeSettings.OfEntryPoint entryPoint, OfferedRoute... routes) {
         offers.put(node(node), telling(at("10.8.0." + node, routes), true, entryPoint));
     }
 
-    public void has(int node, EdgeFacts facts, OfferedRoute... routes) {
+    public void has(int node, TraefikEdgeSettings facts, OfferedRoute... routes) {
         NodeOffers plain = at("10.8.0." + node, routes);
         offers.put(
                 node(node),
@@ -95,10 +95,10 @@ public final class HopChoicesFleet {
 
     /** The link from node1 to node3 is missing, and the requests go by way of node2. */
     public void reachesNode3ByWayOfNode2() {
-        reports(1, new Links(Set.of(node(3)), Map.of(node(3), node(2))));
+        reports(1, new NodeLinkReport(Set.of(node(3)), Map.of(node(3), node(2))));
     }
 
-    void reports(int node, Links links) {
+    void reports(int node, NodeLinkReport links) {
         offers.computeIfPresent(node(node), (_, said) -> said.with(links));
     }
 

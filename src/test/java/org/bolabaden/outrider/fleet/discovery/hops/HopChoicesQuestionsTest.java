@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.fleet.discovery.links.BrokenLinkDetector;
 import org.bolabaden.outrider.fleet.discovery.links.EntryPointProbes;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.LinkWatch;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
 import org.bolabaden.outrider.fleet.discovery.links.ListenerProbes;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 
@@ -125,14 +125,14 @@ class HopChoicesQuestionsTest {
         fleet.reachesNode3ByWayOfNode2();
         assertThat(questions()).containsOnlyKeys(https(2), http(2));
 
-        fleet.reports(1, new Links(Set.of(), Map.of(node(3), node(2))));
+        fleet.reports(1, new NodeLinkReport(Set.of(), Map.of(node(3), node(2))));
         assertThat(questions().get(https(3)).address()).isEqualTo(new Endpoint("10.8.0.3", 443));
     }
 
     @Test
     void anUnreachedNodeWithoutADetourIsStillTried() {
         fleet.has(3, entryPoint());
-        fleet.reports(1, new Links(Set.of(node(3)), Map.of()));
+        fleet.reports(1, new NodeLinkReport(Set.of(node(3)), Map.of()));
 
         assertThat(questions()).containsKey(https(3));
     }
@@ -148,10 +148,14 @@ class HopChoicesQuestionsTest {
 
     @Test
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
-        Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints = Map.of(EdgeScheme.HTTP, entryPoint(NODES));
+        Map<EdgeScheme, TraefikEdgeSettings.OfEntryPoint> entryPoints = Map.of(EdgeScheme.HTTP, entryPoint(NODES));
         OfferedRoute blog = route("blog.example.org")
                 .with(EdgeScheme.HTTP, new OfferedVariant(9, 9, "", HeaderHopRequirements.NONE));
-        fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP, blog);
+        fleet.has(
+                2,
+                new TraefikEdgeSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                SHOP,
+                blog);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, true, true));
 
         assertThat(listenerQuestion().hosts()).isEqualTo(Map.of(http(2), List.of("blog.example.org")));
@@ -185,7 +189,7 @@ class HopChoicesQuestionsTest {
 
     @Test
     void theLinkWatchLearnsOfEachOtherNodeWhetherItCanBeADetour() {
-        Links partial = new Links(Set.of(node(3)), Map.of());
+        NodeLinkReport partial = new NodeLinkReport(Set.of(node(3)), Map.of());
         fleet.has(2, entryPoint(NODES));
         fleet.reports(2, partial);
         fleet.reachesByProxy(2);
@@ -193,7 +197,8 @@ class HopChoicesQuestionsTest {
 
         assertThat(new HopProbeTargets(fleet.choices()).linked())
                 .isEqualTo(Map.of(
-                        node(2), new LinkWatch.Other(new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
-                        node(3), new LinkWatch.Other(new Endpoint("10.8.0.3", 443), Optional.empty(), false)));
+                        node(2),
+                                new BrokenLinkDetector.Other(new Endpoint("10.8.0.2", 443), Optional.of(partial), true),
+                        node(3), new BrokenLinkDetector.Other(new Endpoint("10.8.0.3", 443), Optional.empty(), false)));
     }
 }

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,9 +80,12 @@ class HopChoicesReasonsTest {
 
     @Test
     void aMasqueradeBreaksNothingAtAnEntryPointWithoutRoutes() {
-        Map<EdgeScheme, EdgeFacts.OfEntryPoint> entryPoints =
+        Map<EdgeScheme, TraefikEdgeSettings.OfEntryPoint> entryPoints =
                 Map.of(EdgeScheme.HTTPS, entryPoint(NODES), EdgeScheme.HTTP, entryPoint(NODES));
-        fleet.has(2, new EdgeFacts(true, true, true, List.of(), List.of(), entryPoints, Links.WHOLE), SHOP);
+        fleet.has(
+                2,
+                new TraefikEdgeSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),
+                SHOP);
         fleet.proofs.put(http(2), new HopProbeResult(new Endpoint("10.8.0.2", 80), true, false, false));
 
         NodeHop plain = fleet.choices().to(http(2));

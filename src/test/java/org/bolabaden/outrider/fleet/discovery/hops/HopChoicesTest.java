@@ -23,14 +23,14 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +77,7 @@ class HopChoicesTest {
         return SharedServicesFixture.shared(
                 files.settings(),
                 files.registry(files.settings()),
-                new SharedServices.Input(offers, Map.of(), known, "", NodeStates.ALL_ALIVE),
+                new SharedServices.Input(offers, Map.of(), known, "", DeadAndRenamedNodes.ALL_ALIVE),
                 Offers.NOW);
     }
 
@@ -177,7 +177,8 @@ class HopChoicesTest {
                 telling(
                         at("10.8.0.1"),
                         true,
-                        new EdgeFacts.OfEntryPoint(List.of("0.0.0.0/0"), List.of(), List.of(), List.of(), "")));
+                        new TraefikEdgeSettings.OfEntryPoint(
+                                List.of("0.0.0.0/0"), List.of(), List.of(), List.of(), "")));
         isRefused("trusts X-Forwarded-For from 0.0.0.0/0");
     }
 
@@ -191,7 +192,7 @@ class HopChoicesTest {
                 telling(
                         at("10.8.0.1"),
                         true,
-                        new EdgeFacts.OfEntryPoint(List.of(), List.of(), List.of("ab12"), List.of(), "")));
+                        new TraefikEdgeSettings.OfEntryPoint(List.of(), List.of(), List.of("ab12"), List.of(), "")));
         assertThat(variant().hopKind()).isEqualTo(RouteVariant.HopKind.HEADERS);
     }
 

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.traefik.OwnFiles;
+import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +65,7 @@ class HopStateTest {
                         + CERTIFICATE.replace("\n", "\r\n"));
         NodeSettings settings = withAuthorityFile();
 
-        String text = new NodeAuthorities().text(settings);
+        String text = new NodeCaCertificates().text(settings);
 
         assertThat(text).isEqualTo(CERTIFICATE);
         HopProbeResult carrying = new HopProbeResult(new Endpoint("10.8.0.2", 443), true, false, true);
@@ -76,8 +76,8 @@ class HopStateTest {
                 "",
                 Set.of(),
                 Map.of());
-        assertThat(NodeAuthorities.wantedCopy(settings, proven, text))
-                .contains(new OwnFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
+        assertThat(NodeCaCertificates.wantedCopy(settings, proven, text))
+                .contains(new PlannedAuxiliaryFiles.Authorities(directory.resolve("outrider-nodes.pem"), CERTIFICATE));
     }
 
     private NodeSettings withAuthorityFile() throws Exception {

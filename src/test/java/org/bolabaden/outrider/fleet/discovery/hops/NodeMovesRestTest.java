@@ -32,7 +32,7 @@ class NodeMovesRestTest {
     @TempDir
     Path directory;
 
-    private NodeMoves moves = NodeMoves.NONE;
+    private NodeAddressTransitions moves = NodeAddressTransitions.NONE;
     private Instant now = NOW;
 
     @BeforeEach

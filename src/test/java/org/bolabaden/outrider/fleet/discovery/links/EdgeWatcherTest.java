@@ -35,7 +35,7 @@ class EdgeWatcherTest {
         edge.close();
     }
 
-    private static EdgeFollower counting(AtomicInteger results, Duration pause) {
+    private static EdgeStateListener counting(AtomicInteger results, Duration pause) {
         return (_, _) -> {
             results.incrementAndGet();
             return pause;
@@ -86,17 +86,17 @@ class EdgeWatcherTest {
         NodeName vps = new NodeName("vps");
         edge.open();
         AtomicInteger changes = new AtomicInteger();
-        LinkWatch watch = new LinkWatch(Links.WHOLE, edges, changes::incrementAndGet);
+        BrokenLinkDetector watch = new BrokenLinkDetector(NodeLinkReport.WHOLE, edges, changes::incrementAndGet);
         // The second follower only quickens the attempts.
         Endpoint closed = new Endpoint("127.0.0.1", FreePorts.next());
         edges.connectTo((_, _) -> OFTEN, Set.of(closed));
 
         watch.follow(Map.of(
-                far, new LinkWatch.Other(closed, Optional.empty(), false),
-                vps, new LinkWatch.Other(edge.address, Optional.of(Links.WHOLE), false)));
+                far, new BrokenLinkDetector.Other(closed, Optional.empty(), false),
+                vps, new BrokenLinkDetector.Other(edge.address, Optional.of(NodeLinkReport.WHOLE), false)));
 
         await().until(() -> changes.get() == 2);
-        assertThat(watch.links()).isEqualTo(new Links(Set.of(far), Map.of(far, vps)));
+        assertThat(watch.links()).isEqualTo(new NodeLinkReport(Set.of(far), Map.of(far, vps)));
     }
 
     @Test
@@ -105,7 +105,7 @@ class EdgeWatcherTest {
         Map<NodeEntryPoint, EntryPointProbes.Request> wanted =
                 Map.of(entryPoint, new EntryPointProbes.Request(edge.address, Optional.of("settings"), false, true));
         EntryPointProbes hops = new EntryPointProbes(Map.of(), edges);
-        EdgeFollower link = (_, _) -> OFTEN;
+        EdgeStateListener link = (_, _) -> OFTEN;
         edges.connectTo(link, Set.of(edge.address));
         await().until(() -> edges.state(edge.address).isDown());
         running.freeze();

@@ -15,7 +15,7 @@ class LinkStateTest {
     private static final NodeName FAR = new NodeName("far");
     private static final NodeName VPS = new NodeName("vps");
     private static final NodeName OTHER = new NodeName("other");
-    private static final LinkState WHOLE = LinkState.of(FAR, Links.WHOLE);
+    private static final LinkState WHOLE = LinkState.of(FAR, NodeLinkReport.WHOLE);
 
     private static final LinkProbeInterval PACE = new LinkProbeInterval(2);
 
@@ -104,7 +104,7 @@ class LinkStateTest {
 
     @Test
     void aRestartKeepsTheDetour() {
-        LinkState restored = LinkState.of(FAR, new Links(Set.of(FAR), Map.of(FAR, VPS)));
+        LinkState restored = LinkState.of(FAR, new NodeLinkReport(Set.of(FAR), Map.of(FAR, VPS)));
 
         assertThat(after(restored, 1, false, VPS).detour()).contains(VPS);
     }

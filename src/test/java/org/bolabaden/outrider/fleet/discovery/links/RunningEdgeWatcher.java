@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.links;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -33,8 +33,8 @@ public final class RunningEdgeWatcher implements AutoCloseable {
                 return edges.skip(backend);
             }
         };
-        ProbeSettings settings =
-                new ProbeSettings(16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AddressRule.ANY);
+        ProbeSettings settings = new ProbeSettings(
+                16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
         engine = ProbeEngine.start(settings, listener, _ -> {});
     }
 

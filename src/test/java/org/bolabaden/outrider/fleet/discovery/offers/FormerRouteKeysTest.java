@@ -9,7 +9,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.fleet.ownership.StoppedClaims;
+import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.junit.jupiter.api.Test;
 
 /** Which earlier route a new one continues. */
@@ -18,8 +18,8 @@ class FormerRouteKeysTest {
 
     /** The age that the first of these routes has after a reading that finds them all. */
     private static Instant since(OfferedRoute... found) {
-        return MissedRoutes.NONE
-                .after(List.of(EARLIER), List.of(found), Set.of("docker"), new StoppedClaims(Set.of(), NOW))
+        return RoutesInGracePeriod.NONE
+                .after(List.of(EARLIER), List.of(found), Set.of("docker"), new StoppedClaimRetention(Set.of(), NOW))
                 .routes()
                 .stream()
                 .filter(route -> route.key().equals(found[0].key()))

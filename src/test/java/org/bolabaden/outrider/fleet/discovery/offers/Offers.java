@@ -15,13 +15,13 @@ import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.gone.GoneLedger;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -104,20 +104,27 @@ public final class Offers {
     /**
      * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
      */
-    public static NodeOffers telling(NodeOffers said, boolean carries, EdgeFacts.OfEntryPoint entryPoint) {
+    public static NodeOffers telling(NodeOffers said, boolean carries, TraefikEdgeSettings.OfEntryPoint entryPoint) {
         return with(
                 said,
                 said.home(),
-                Optional.of(new EdgeFacts(
-                        true, true, carries, List.of(), List.of(), Map.of(EdgeScheme.HTTPS, entryPoint), Links.WHOLE)));
+                Optional.of(new TraefikEdgeSettings(
+                        true,
+                        true,
+                        carries,
+                        List.of(),
+                        List.of(),
+                        Map.of(EdgeScheme.HTTPS, entryPoint),
+                        NodeLinkReport.WHOLE)));
     }
 
     /** An entry point that takes the PROXY protocol from these ranges. */
-    public static EdgeFacts.OfEntryPoint entryPoint(String... proxyTrusted) {
-        return new EdgeFacts.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+    public static TraefikEdgeSettings.OfEntryPoint entryPoint(String... proxyTrusted) {
+        return new TraefikEdgeSettings.OfEntryPoint(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
     }
 
-    private static NodeOffers with(NodeOffers said, List<NodeOffers.HomeRouter> home, Optional<EdgeFacts> facts) {
+    private static NodeOffers with(
+            NodeOffers said, List<NodeOffers.HomeRouter> home, Optional<TraefikEdgeSettings> facts) {
         return new NodeOffers(
                 said.edge(),
                 said.plainEdge(),
@@ -144,10 +151,10 @@ public final class Offers {
 
     /** Returns the shared routes when all nodes are alive and services.yaml is empty. */
     public static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, Instant now) {
-        return shared(words, NodeStates.ALL_ALIVE, now);
+        return shared(words, DeadAndRenamedNodes.ALL_ALIVE, now);
     }
 
-    public static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, NodeStates nodes, Instant now) {
+    public static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, DeadAndRenamedNodes nodes, Instant now) {
         HostOwners owners = owners(Registry.EMPTY, words, Map.of(), nodes, now);
         return SharedRoutes.of(owners.routes(), owners.ownership(), Registry.EMPTY)
                 .routes();
@@ -158,7 +165,7 @@ public final class Offers {
             Registry files,
             Map<NodeName, NodeOffers> offers,
             Map<NodeName, List<PublishedService>> containers,
-            NodeStates nodes,
+            DeadAndRenamedNodes nodes,
             Instant now) {
         FleetClaims claims = FleetClaims.of(offers, containers);
         return HostOwners.of(files, offers, claims, nodes, GoneLedger.EMPTY, ElectionOutcome.NONE, now);

@@ -16,7 +16,8 @@ class StoredOffersTest {
         StoredFiles.assertReleasedAreWrittenBack(
                 "discovered.json",
                 scratch,
-                (from, to) -> KnownOffers.in(to).write(KnownOffers.in(from).read()));
+                (from, to) ->
+                        SavedOffersFile.in(to).write(SavedOffersFile.in(from).read()));
     }
 
     @Test

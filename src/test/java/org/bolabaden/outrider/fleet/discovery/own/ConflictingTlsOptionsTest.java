@@ -30,11 +30,11 @@ class ConflictingTlsOptionsTest {
                 .secure("other", "Host(`" + otherHost + "`)", "service: app")
                 .config()
                 .withTlsOptionsOf(FileAdapter.read("tls.yaml", "tls: {options: {modern: {minVersion: VersionTLS13}}}"));
-        NodeEdge edge =
-                NodeEdge.find(URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
+        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+                URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
 
-        OfferRules.Judged judged =
-                new OfferRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
+        RouterSharingRules.Judged judged =
+                new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
 
         assertThat(judged.offered())
                 .filteredOn(route -> route.host().text().equals("a.example.org"))

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.RouteJson;
-import org.bolabaden.outrider.fleet.discovery.own.OfferRules.Judged;
+import org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -43,10 +43,10 @@ class CopiesLabelsTest {
                 DiscoveryRules.ALL.schedule(),
                 Map.of(),
                 Stream.of(ownRouters).collect(Collectors.toMap(router -> router, _ -> Copies.THIS_NODE_ONLY)));
-        return new OfferRules(Offers.HERE, rules, Offers.NODES)
+        return new RouterSharingRules(Offers.HERE, rules, Offers.NODES)
                 .judge(
                         traefik,
-                        NodeEdge.find(
+                        NodePublicEntryPoints.find(
                                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints()),
                         Offers.NOW);
     }

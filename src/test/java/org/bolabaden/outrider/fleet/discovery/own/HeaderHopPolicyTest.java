@@ -58,17 +58,17 @@ class HeaderHopPolicyTest {
                         more);
     }
 
-    private OfferRules.Judged judge(String... routers) {
+    private RouterSharingRules.Judged judge(String... routers) {
         TraefikConfig config = Configs.api(
                 "- {name: websecure, address: ':443', %s}%n%s".formatted(secure, otherEntryPoints),
                 String.join("", routers),
                 SERVICES,
                 MIDDLEWARES);
         DiscoveryRules rules = new DiscoveryRules(List.of(), harmless, DiscoveryRules.ALL.schedule(), Map.of());
-        return new OfferRules(Offers.HERE, rules, Offers.NODES)
+        return new RouterSharingRules(Offers.HERE, rules, Offers.NODES)
                 .judge(
                         config,
-                        NodeEdge.find(
+                        NodePublicEntryPoints.find(
                                 URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints()),
                         Offers.NOW);
     }
@@ -228,7 +228,7 @@ class HeaderHopPolicyTest {
         String plain = router("plain", HOST, "service: app, entryPoints: [web], middlewares: [sso]")
                 .replace("tls: {}, ", "");
 
-        OfferRules.Judged judged = judge(router("app", HOST, "service: app, middlewares: [sso]"), plain);
+        RouterSharingRules.Judged judged = judge(router("app", HOST, "service: app, middlewares: [sso]"), plain);
 
         assertThat(judged.home()).isEmpty();
         assertThat(judged.offered()

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.discovery.own.OfferRules.Judged;
+import org.bolabaden.outrider.fleet.discovery.own.RouterSharingRules.Judged;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 
@@ -68,9 +68,9 @@ public final class JudgedTraefik {
 
     Judged judged() {
         TraefikConfig config = config();
-        NodeEdge edge =
-                NodeEdge.find(URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
-        return new OfferRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
+        NodePublicEntryPoints edge = NodePublicEntryPoints.find(
+                URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, config.entryPoints());
+        return new RouterSharingRules(Offers.HERE, DiscoveryRules.ALL, Offers.NODES).judge(config, edge, Offers.NOW);
     }
 
     /** The offered route of the router {@code app}. */

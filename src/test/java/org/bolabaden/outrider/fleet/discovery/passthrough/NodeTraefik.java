@@ -109,8 +109,8 @@ final class NodeTraefik {
                 oldRules);
     }
 
-    OwnNames names() {
-        return new OwnNames(config(), version, Optional.of("websecure"), new Policy(writesRouters));
+    LocalSniClaims names() {
+        return new LocalSniClaims(config(), version, Optional.of("websecure"), new Policy(writesRouters));
     }
 
     private static JsonNode router(String name, String defaults, String keys) {

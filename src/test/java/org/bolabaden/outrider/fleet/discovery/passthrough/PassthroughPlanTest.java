@@ -67,7 +67,7 @@ class PassthroughPlanTest {
     };
 
     /** A Traefik with that entry point, and a TCP router with those keys if there are any. */
-    private static OwnNames traefik(String entryPoint, String router) {
+    private static LocalSniClaims traefik(String entryPoint, String router) {
         TraefikConfig config = ApiAdapter.read(
                 list("[" + entryPoint + "]"),
                 ApiAdapter.Lists.EMPTY,
@@ -76,7 +76,7 @@ class PassthroughPlanTest {
                         list("[{name: app@docker, loadBalancer: {servers: [{address: '172.18.0.2:5432'}]}}]"),
                         List.of()),
                 Optional.empty());
-        return new OwnNames(config, Optional.empty(), Optional.empty(), POLICY);
+        return new LocalSniClaims(config, Optional.empty(), Optional.empty(), POLICY);
     }
 
     private static List<JsonNode> list(String yaml) {
@@ -87,17 +87,17 @@ class PassthroughPlanTest {
         }
     }
 
-    private static ObjectNode json(OwnNames owner) {
+    private static ObjectNode json(LocalSniClaims owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         PassthroughJson.write(new PassthroughOffers(List.copyOf(owner.claims()), Leases.NONE), json);
         return json;
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
-    private static PassthroughPlan.Outcome outcome(OwnNames local, JsonNode said) {
-        List<NameClaim> claims = PassthroughJson.read(said).claims();
+    private static PassthroughPlan.Outcome outcome(LocalSniClaims local, JsonNode said) {
+        List<SniClaim> claims = PassthroughJson.read(said).claims();
         Leases asked = Leases.NONE.next(plan(local, claims, Leases.NONE).input(0), Instant.EPOCH);
-        Set<SniName> names = claims.stream().map(NameClaim::name).collect(Collectors.toSet());
+        Set<SniName> names = claims.stream().map(SniClaim::name).collect(Collectors.toSet());
         Leases granted =
                 Leases.NONE.next(new Leases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
@@ -105,7 +105,7 @@ class PassthroughPlanTest {
                 asked, new PassthroughPortProbes.Results(plan.questions().keySet(), Set.of()), Set.of());
     }
 
-    private static PassthroughPlan plan(OwnNames local, List<NameClaim> claims, Leases leases) {
+    private static PassthroughPlan plan(LocalSniClaims local, List<SniClaim> claims, Leases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
                 Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughOffers(claims, leases), Set.of(), "", true);
         return new PassthroughPlan(
@@ -159,14 +159,14 @@ class PassthroughPlanTest {
 
     @Test
     void aNodeWhoseVisitorsCanChooseTheirAddressPassesNothingOn() {
-        OwnNames local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
+        LocalSniClaims local = traefik("{name: db, address: ':5432', proxyProtocol: {insecure: true}}", "");
 
         assertClosed(outcome(local, json(traefik(DB, STORE))), "proxyProtocol.insecure");
     }
 
     @Test
     void aRouterWithAnUnknownKeyStaysAtHome() {
-        OwnNames owner = traefik(DB, STORE + ", onlyFrom: office");
+        LocalSniClaims owner = traefik(DB, STORE + ", onlyFrom: office");
 
         assertThat(owner.kept())
                 .singleElement()
@@ -181,7 +181,7 @@ class PassthroughPlanTest {
             {name: db, address: '10.8.0.1:5432'}, {name: other, address: '203.0.113.1:5432'} | another entry point
             """)
     void anEntryPointThatIsNotMeantForTheNodesKeepsItsRouters(String entryPoints, String reason) {
-        OwnNames owner = traefik(entryPoints, STORE);
+        LocalSniClaims owner = traefik(entryPoints, STORE);
 
         assertThat(owner.kept())
                 .singleElement()

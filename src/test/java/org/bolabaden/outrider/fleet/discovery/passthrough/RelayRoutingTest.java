@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RelayRoutingTest {
-    private static final NameClaim TWIN = new NameClaim(
+    private static final SniClaim TWIN = new SniClaim(
             STORE,
-            NameClaim.Kind.TCP,
-            NameClaim.Standing.SERVING,
+            SniClaim.Kind.TCP,
+            SniClaim.Standing.SERVING,
             "store@docker",
             "",
             10,

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.Copies;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Kind;
-import org.bolabaden.outrider.fleet.discovery.passthrough.NameClaim.Standing;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -35,8 +35,8 @@ final class VisitedNode {
 
     private static final List<NodeName> MEMBERS = List.of(FIRST, SECOND, THIRD);
 
-    private final OwnNames local;
-    private final Map<NodeName, List<NameClaim>> claims = new TreeMap<>();
+    private final LocalSniClaims local;
+    private final Map<NodeName, List<SniClaim>> claims = new TreeMap<>();
     private final Map<NodeName, Set<String>> httpsHosts = new HashMap<>();
     private final Map<NodeName, Set<String>> refused = new HashMap<>();
     private final Set<NodeName> notGranting = new HashSet<>();
@@ -51,12 +51,12 @@ final class VisitedNode {
         local = traefik.names();
     }
 
-    static NameClaim tcpClaim(Standing standing) {
+    static SniClaim tcpClaim(Standing standing) {
         return tcpClaim(STORE, standing, 10);
     }
 
-    static NameClaim tcpClaim(SniName name, Standing standing, int priority) {
-        return new NameClaim(
+    static SniClaim tcpClaim(SniName name, Standing standing, int priority) {
+        return new SniClaim(
                 name,
                 Kind.TCP,
                 standing,
@@ -70,8 +70,8 @@ final class VisitedNode {
                 Copies.UNSAID);
     }
 
-    static NameClaim certificateClaim(Standing standing) {
-        return new NameClaim(
+    static SniClaim certificateClaim(Standing standing) {
+        return new SniClaim(
                 STORE,
                 Kind.CLIENT_CERTIFICATE,
                 standing,
@@ -93,7 +93,7 @@ final class VisitedNode {
         return new PassthroughPortProbes.Port(edgeOf(node), SniName.VISITORS);
     }
 
-    VisitedNode hears(NodeName node, NameClaim... theirs) {
+    VisitedNode hears(NodeName node, SniClaim... theirs) {
         claims.put(node, List.of(theirs));
         return this;
     }
@@ -182,8 +182,8 @@ final class VisitedNode {
                         .with(relays));
     }
 
-    private PassthroughPeers.Peer peer(NodeName node, List<NameClaim> theirs, Leases asked) {
-        Set<SniName> names = theirs.stream().map(NameClaim::name).collect(Collectors.toSet());
+    private PassthroughPeers.Peer peer(NodeName node, List<SniClaim> theirs, Leases asked) {
+        Set<SniName> names = theirs.stream().map(SniClaim::name).collect(Collectors.toSet());
         Leases leases = notGranting.contains(node)
                 ? Leases.NONE
                 : Leases.NONE.next(new Leases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);

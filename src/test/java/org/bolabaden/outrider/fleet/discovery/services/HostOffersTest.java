@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -51,7 +51,8 @@ class HostOffersTest {
 
     private void has(int node, WildcardRouter wide, HomeRouter... home) {
         NodeOffers plain = at("10.8.0." + node);
-        EdgeFacts facts = new EdgeFacts(true, true, true, List.of(wide), List.of(), Map.of(), Links.WHOLE);
+        TraefikEdgeSettings facts =
+                new TraefikEdgeSettings(true, true, true, List.of(wide), List.of(), Map.of(), NodeLinkReport.WHOLE);
         offers.put(
                 node(node),
                 new NodeOffers(

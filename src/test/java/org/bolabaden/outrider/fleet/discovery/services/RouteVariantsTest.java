@@ -17,13 +17,13 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +49,7 @@ class RouteVariantsTest {
                 shop,
                 EdgeScheme.HTTPS,
                 HostOffers.byHost(HERE, fleet.offers).get(SHOP.host()),
-                new PatternExceptions(HERE, fleet.offers, Registry.EMPTY, List.of()));
+                new HostPatternExclusions(HERE, fleet.offers, Registry.EMPTY, List.of()));
     }
 
     private RouteVariant variant() {
@@ -64,12 +64,19 @@ class RouteVariantsTest {
 
     /** The files of node1 define the TLS options modern and old, and its entry point has the given ones. */
     private void hasOptionsHere(String ofEntryPoint, OfferedRoute... routes) {
-        EdgeFacts.OfEntryPoint entryPoint =
-                new EdgeFacts.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
+        TraefikEdgeSettings.OfEntryPoint entryPoint =
+                new TraefikEdgeSettings.OfEntryPoint(List.of(), List.of(), List.of(), List.of(), ofEntryPoint);
         List<String> defined = List.of("modern@file", "old@file");
         fleet.has(
                 1,
-                new EdgeFacts(true, true, true, List.of(), defined, Map.of(EdgeScheme.HTTPS, entryPoint), Links.WHOLE),
+                new TraefikEdgeSettings(
+                        true,
+                        true,
+                        true,
+                        List.of(),
+                        defined,
+                        Map.of(EdgeScheme.HTTPS, entryPoint),
+                        NodeLinkReport.WHOLE),
                 routes);
     }
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.Report;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
 
 /** The names and the order of shared routes, and which nodes count as their rivals. */
@@ -66,7 +66,7 @@ class SharedRoutesOrderTest {
 
     @Test
     void aDeadNodeDoesNotContestTheContainerThatReplacedIt() {
-        NodeStates dead = new NodeStates(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
+        DeadAndRenamedNodes dead = new DeadAndRenamedNodes(Map.of(OTHER, NOW.minusSeconds(60)), Map.of());
 
         assertThat(Offers.shared(fleet(node1(LATE), node2(PAGES)), dead, NOW))
                 .singleElement()

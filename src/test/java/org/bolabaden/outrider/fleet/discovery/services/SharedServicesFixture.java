@@ -25,16 +25,16 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
-import org.bolabaden.outrider.fleet.discovery.links.Links;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughJson;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -56,11 +56,11 @@ public final class SharedServicesFixture {
         }
 
         public Report catching(WildcardRouter... routers) {
-            return with(List.of(routers), Links.WHOLE);
+            return with(List.of(routers), NodeLinkReport.WHOLE);
         }
 
         Report reaching(NodeName far, NodeName byWayOf) {
-            return with(List.of(), new Links(Set.of(far), Map.of(far, byWayOf)));
+            return with(List.of(), new NodeLinkReport(Set.of(far), Map.of(far, byWayOf)));
         }
 
         /** The node also has a TCP router for the shop's name. */
@@ -81,11 +81,13 @@ public final class SharedServicesFixture {
             return new Report(node, offers.with(PassthroughJson.read(passed)));
         }
 
-        private Report with(List<WildcardRouter> wide, Links links) {
-            return with(offers.home(), Optional.of(new EdgeFacts(true, true, false, wide, List.of(), Map.of(), links)));
+        private Report with(List<WildcardRouter> wide, NodeLinkReport links) {
+            return with(
+                    offers.home(),
+                    Optional.of(new TraefikEdgeSettings(true, true, false, wide, List.of(), Map.of(), links)));
         }
 
-        private Report with(List<HomeRouter> home, Optional<EdgeFacts> facts) {
+        private Report with(List<HomeRouter> home, Optional<TraefikEdgeSettings> facts) {
             return new Report(
                     node,
                     new NodeOffers(
@@ -177,7 +179,8 @@ public final class SharedServicesFixture {
         NodeSettings settings = files.settings();
         return state(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Input(fleet(reports), Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE));
+                new SharedServices.Input(
+                        fleet(reports), Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
     }
 
     public static DiscoveredState state(Configuration files, SharedServices.Input known) {

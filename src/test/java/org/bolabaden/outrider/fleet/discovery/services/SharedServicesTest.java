@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.Hops;
+import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +52,8 @@ class SharedServicesTest {
         return SharedServicesFixture.shared(
                         settings,
                         files.registry(settings),
-                        new SharedServices.Input(words, containers, KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
+                        new SharedServices.Input(
+                                words, containers, KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
                         NOW)
                 .registry()
                 .services()
@@ -107,7 +108,7 @@ class SharedServicesTest {
         assertThat(shop.backends()).singleElement().satisfies(backend -> {
             Check.Http check = (Check.Http) backend.check();
             assertThat(check.request().path()).isEqualTo("/healthz");
-            assertThat(check.request().headers()).containsEntry(Hops.HEADER, Hops.LAST);
+            assertThat(check.request().headers()).containsEntry(HopHeaders.HEADER, HopHeaders.LAST);
             assertThat(check.expect().status()).isEqualTo(StatusRanges.DEFAULT);
             assertThat(check.schedule().interval()).hasSeconds(5);
         });

@@ -16,27 +16,27 @@ import org.bolabaden.outrider.config.registry.routes.RouteGuard;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
-import org.bolabaden.outrider.fleet.discovery.offers.EdgeFacts;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which copies on node1 may share their visitors with a twin on node2. */
 class SpilloverRoutesTest {
     private static final OfferedRoute ROUTE = Offers.route(SHOP);
-    private static final EdgeFacts.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
-    private static final EdgeFacts.OfEntryPoint BY_HEADERS =
-            new EdgeFacts.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
+    private static final TraefikEdgeSettings.OfEntryPoint BY_PROXY = Offers.entryPoint(HopChoicesFleet.NODES);
+    private static final TraefikEdgeSettings.OfEntryPoint BY_HEADERS =
+            new TraefikEdgeSettings.OfEntryPoint(List.of(HopChoicesFleet.NODES), List.of(), List.of(), List.of(), "");
 
     @TempDir
     Path directory;
 
-    private EdgeFacts.OfEntryPoint here = BY_PROXY;
-    private EdgeFacts.OfEntryPoint there = BY_PROXY;
+    private TraefikEdgeSettings.OfEntryPoint here = BY_PROXY;
+    private TraefikEdgeSettings.OfEntryPoint there = BY_PROXY;
     private boolean provenHere = true;
     private boolean remembers;
 
@@ -55,7 +55,7 @@ class SpilloverRoutesTest {
         OwnContainer container =
                 new OwnContainer(OwnContainer.Kind.SERVERS, List.of(), false, false, "", false, remembers);
         SharedServices.Input known = new SharedServices.Input(
-                fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", NodeStates.ALL_ALIVE);
+                fleet.offers, Map.of(own.key(), container), fleet.choices().known(), "", DeadAndRenamedNodes.ALL_ALIVE);
         return SharedServicesFixture.shared(files.settings(), files.registry(files.settings()), known, Offers.NOW)
                 .registry()
                 .forwarding();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.cli.importing.Import;
-import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
@@ -72,7 +72,7 @@ class ComposeReadingTest {
     }
 
     private static String imported(SourceFile file, ComposeProgram compose) throws Exception {
-        return ServicesText.of(
+        return ServicesYamlWriter.of(
                 new Import("node1", RunningRouters.NONE).ofFiles(List.of(file), Map.of(), compose), Registry.EMPTY);
     }
 

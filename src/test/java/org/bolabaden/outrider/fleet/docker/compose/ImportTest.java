@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.Import;
-import org.bolabaden.outrider.cli.importing.draft.ServicesText;
+import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.SourceFile;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.RunningContainers;
+import org.bolabaden.outrider.fleet.docker.ContainerListParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,7 @@ class ImportTest {
 
     private static String written(
             List<Container> containers, org.bolabaden.outrider.config.registry.Registry existing) {
-        return ServicesText.of(new Import("node1", RunningRouters.NONE).ofContainers(containers), existing);
+        return ServicesYamlWriter.of(new Import("node1", RunningRouters.NONE).ofContainers(containers), existing);
     }
 
     private static List<Container> containers(Map<String, String> environment, SourceFile... files)
@@ -176,7 +176,7 @@ class ImportTest {
     @Test
     void whatDockerListsIsReadTheSameWay() throws IOException {
         String text = written(
-                RunningContainers.read(new ObjectMapper().readTree("""
+                ContainerListParser.read(new ObjectMapper().readTree("""
                         [{"Id": "ab", "Names": ["/web-shop-1"], "Image": "shop@sha256:00", "Ports": [
                             {"IP": "0.0.0.0", "PrivatePort": 80, "PublicPort": 8080, "Type": "tcp"},
                             {"IP": "::", "PrivatePort": 80, "PublicPort": 8080, "Type": "tcp"}],
@@ -221,7 +221,7 @@ class ImportTest {
                 false,
                 java.util.Optional.empty());
 
-        String text = ServicesText.of(
+        String text = ServicesYamlWriter.of(
                 new Import("node1", routers).ofContainers(List.of(shop)),
                 org.bolabaden.outrider.config.registry.Registry.EMPTY);
 
@@ -242,7 +242,7 @@ class ImportTest {
         "'[::1]:8080:80/udp', 80 8080",
     })
     void portsInShort(String written, String expected) {
-        assertThat(WrittenPorts.read(written).stream().flatMap(port -> Stream.of(port.inside(), port.published())))
+        assertThat(PortSyntaxParser.read(written).stream().flatMap(port -> Stream.of(port.inside(), port.published())))
                 .containsExactlyElementsOf(
                         Stream.of(expected.split(" ")).map(Integer::valueOf).toList());
     }
@@ -258,14 +258,15 @@ class ImportTest {
         "${C?what is it}, ${C?what is it}",
     })
     void variablesAsComposeFillsThemIn(String written, String expected) {
-        assertThat(new Variables(Map.of("A", "a", "B", "")).fill(written)).isEqualTo(expected);
+        assertThat(new VariableInterpolator(Map.of("A", "a", "B", "")).fill(written))
+                .isEqualTo(expected);
     }
 
     @Test
     void variablesComeFromTheFileBesideToo() throws IOException {
         Files.writeString(directory.resolve(".env"), "# ours\nexport A=\"x y\"\nB=z # end\nC='q'\nA=later\n");
 
-        assertThat(Variables.of(directory, Map.of("C", "shell")).fill("$A $B $C"))
+        assertThat(VariableInterpolator.of(directory, Map.of("C", "shell")).fill("$A $B $C"))
                 .isEqualTo("later z shell");
     }
 

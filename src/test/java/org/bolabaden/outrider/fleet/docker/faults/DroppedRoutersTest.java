@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.docker.LabelKeys;
+import org.bolabaden.outrider.fleet.docker.LabelSpellChecker;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.cause.NameFault;
@@ -101,7 +101,7 @@ class DroppedRoutersTest {
         "traefik.http.middlewares.a.headers.customrequestheaders.X-Any"
     })
     void aLabelThatTraefikKnowsStaysAsItIs(String label) {
-        assertThat(LabelKeys.known(label)).contains(label);
+        assertThat(LabelSpellChecker.known(label)).contains(label);
     }
 
     @Test

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.docker.ContainerListParser;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.docker.RunningContainers;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class ContainerConflictResolverTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<NodeName, List<PublishedService>> offers = new TreeMap<>();
-    private final NodeStates nodes = NodeStates.ALL_ALIVE;
+    private final DeadAndRenamedNodes nodes = DeadAndRenamedNodes.ALL_ALIVE;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private static String db(String project, String label, int published) {
@@ -44,7 +44,7 @@ class ContainerConflictResolverTest {
         PublishedServicesJson.write(
                 SimulatedDecisions.offered(
                         offers.getOrDefault(name, List.of()),
-                        OutriderLabels.read(RunningContainers.read(
+                        OutriderLabels.read(ContainerListParser.read(
                                 JSON.readTree(Stream.of(containers).collect(Collectors.joining(",", "[", "]"))))),
                         now),
                 told);

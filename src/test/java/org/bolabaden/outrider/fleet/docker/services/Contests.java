@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.ownership.NodeStates;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 
 /** Takes the steps of the routing decision that concern Outrider's own labels. */
 final class Contests {
@@ -20,7 +20,7 @@ final class Contests {
     private Contests() {}
 
     static ContainerConflictResolver of(
-            Registry files, Map<NodeName, List<PublishedService>> offers, NodeStates nodes) {
+            Registry files, Map<NodeName, List<PublishedService>> offers, DeadAndRenamedNodes nodes) {
         return ContainerConflictResolver.of(
                 files,
                 offers,
@@ -36,6 +36,6 @@ final class Contests {
     }
 
     static Registry served(ContainerServices services, Map<NodeName, List<PublishedService>> offers) {
-        return services.with(of(services.registry(), offers, NodeStates.ALL_ALIVE));
+        return services.with(of(services.registry(), offers, DeadAndRenamedNodes.ALL_ALIVE));
     }
 }

@@ -24,10 +24,10 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.Container;
+import org.bolabaden.outrider.fleet.docker.ContainerListParser;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.OutriderLabels;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.docker.RunningContainers;
 import org.bolabaden.outrider.fuzz.Checks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -201,7 +201,7 @@ class OddLabelsTest {
             Stream.generate(() -> odd(random)).limit(6).forEach(list::add);
             ArrayNode told = JSON.createArrayNode();
             PublishedServicesJson.write(
-                    OutriderLabels.read(RunningContainers.read(list)).offers().stream()
+                    OutriderLabels.read(ContainerListParser.read(list)).offers().stream()
                             .map(one -> one.since(Instant.ofEpochSecond(1)))
                             .toList(),
                     told);

@@ -32,12 +32,13 @@ class HandshakeTest {
                 ByteBuffer.wrap(BODY));
     }
 
-    private static Reply answer(Optional<AnswerProof> proof) {
+    private static Reply answer(Optional<AuthenticationInfoHeader> proof) {
         return new Reply(200, Optional.empty(), proof, TAG, ByteBuffer.wrap(BODY));
     }
 
     private static Reply proven(PeerRequest question, PeerKey key) {
-        return answer(Optional.of(new AnswerProof("next", Optional.of(key.proofOf(question, 200, TAG, BODY)))));
+        return answer(
+                Optional.of(new AuthenticationInfoHeader("next", Optional.of(key.proofOf(question, 200, TAG, BODY)))));
     }
 
     private PeerRequest question(String nonce) {
@@ -73,8 +74,8 @@ class HandshakeTest {
             answer(Optional.empty()),
             proven(question("next"), PeerKey.of("guessed")),
             proven(question("n1"), KEY),
-            answer(Optional.of(new AnswerProof("next", Optional.empty()))),
-            answer(Optional.of(new AnswerProof("next", Optional.of(""))))
+            answer(Optional.of(new AuthenticationInfoHeader("next", Optional.empty()))),
+            answer(Optional.of(new AuthenticationInfoHeader("next", Optional.of(""))))
         }) {
             assertThat(after(settled(), asked, reply, true, false))
                     .isInstanceOfSatisfying(
@@ -113,7 +114,7 @@ class HandshakeTest {
         assertThat(after(
                         earlier,
                         new Ask.Token(),
-                        answer(Optional.of(new AnswerProof("n1", Optional.empty()))),
+                        answer(Optional.of(new AuthenticationInfoHeader("n1", Optional.empty()))),
                         false,
                         TRUSTED))
                 .isInstanceOfSatisfying(

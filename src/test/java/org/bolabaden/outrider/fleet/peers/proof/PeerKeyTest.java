@@ -54,8 +54,8 @@ class PeerKeyTest {
         assertThat(PeerRequest.nonceIn(PeerRequest.challenge("n"))).contains("n");
         assertThat(PeerRequest.nonceIn("Bearer")).isEmpty();
         assertThat(PeerRequest.nonceIn("Bearer realm=\"Outrider nonce=\"n\"\"")).isEmpty();
-        AnswerProof proof = new AnswerProof("n", java.util.Optional.of("p"));
-        assertThat(AnswerProof.read(proof.header())).contains(proof);
-        assertThat(AnswerProof.read("nextnonce=\"n\"")).isEmpty();
+        AuthenticationInfoHeader proof = new AuthenticationInfoHeader("n", java.util.Optional.of("p"));
+        assertThat(AuthenticationInfoHeader.read(proof.header())).contains(proof);
+        assertThat(AuthenticationInfoHeader.read("nextnonce=\"n\"")).isEmpty();
     }
 }

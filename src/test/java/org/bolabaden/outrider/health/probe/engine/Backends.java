@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Backends for tests, with good defaults: {@code Backends.at(port).service("web").body("ok").build()}. */
 final class Backends {
@@ -34,7 +34,7 @@ final class Backends {
     private Optional<Function<Check.Common, Check>> other = Optional.empty();
     private Map<String, String> headers = Map.of();
     private Optional<Check.Http.Expectation> expectation = Optional.empty();
-    private Optional<CheckTls> checkTls = Optional.empty();
+    private Optional<HealthCheckTlsSettings> checkTls = Optional.empty();
     private Optional<EscapedBytes> send = Optional.empty();
     private Optional<TcpExpectation> expect = Optional.empty();
     private boolean follow;
@@ -121,7 +121,7 @@ final class Backends {
     }
 
     /** Sets TLS for the check, independently of the traffic's TLS. */
-    Backends checkTls(CheckTls value) {
+    Backends checkTls(HealthCheckTlsSettings value) {
         checkTls = Optional.of(value);
         return this;
     }

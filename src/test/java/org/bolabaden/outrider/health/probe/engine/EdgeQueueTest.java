@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.budget.EdgeBudget;
 import org.bolabaden.outrider.health.probe.CheckBudgetCharge.Urgency;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Which of an edge's due checks start, on a clock that the test moves. */
 class EdgeQueueTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
-    private static final ProbeSettings SETTINGS =
-            new ProbeSettings(16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AddressRule.ANY);
+    private static final ProbeSettings SETTINGS = new ProbeSettings(
+            16, "outrider/test", () -> null, _ -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
 
     private long now;
     private final EdgeBudget budget = new EdgeBudget(() -> now);

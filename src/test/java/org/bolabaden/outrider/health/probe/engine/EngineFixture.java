@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.FailureReason;
@@ -29,7 +29,7 @@ public final class EngineFixture implements AutoCloseable {
                 () -> trust,
                 name -> name.value().contains("."),
                 new NodeName("here"),
-                AddressRule.ANY);
+                AllowedAddressPolicy.ANY);
         engine = ProbeEngine.start(settings, listener == null ? results : listener, events::add, names);
     }
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -23,9 +23,9 @@ import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.RespGrammar;
 import org.bolabaden.outrider.fuzz.Target;
-import org.bolabaden.outrider.health.probe.DefaultRoutes;
-import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.DefaultGatewayReader;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.probe.protocols.DnsProber;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
@@ -90,7 +90,7 @@ public final class HostileAnswers {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         Registry registry = files.registry(files.settings());
         ProbeSettings settings = new ProbeSettings(
-                16, "outrider/test", () -> null, name -> false, new NodeName("here"), AddressRule.ANY);
+                16, "outrider/test", () -> null, name -> false, new NodeName("here"), AllowedAddressPolicy.ANY);
         Map<String, Prober.Source> sources = new java.util.HashMap<>();
         registry.backends()
                 .forEach(backend -> sources.put(
@@ -110,10 +110,10 @@ public final class HostileAnswers {
             throw new IllegalStateException("it is sent from place to place without end");
         }
         Prober conversation = source.begin();
-        NextStep turn = conversation.connected(Instant.EPOCH, PeerDetails.NOTHING);
+        NextStep turn = conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
         if (turn instanceof NextStep.Prepare prepare) {
             prepare.work().run();
-            turn = conversation.connected(Instant.EPOCH, PeerDetails.NOTHING);
+            turn = conversation.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING);
         }
         byte[] answer = turn instanceof NextStep.Say said ? numbered(source, said, input) : input;
         for (ByteBuffer piece : Fragments.of(answer)) {
@@ -166,7 +166,7 @@ public final class HostileAnswers {
 
     private static Reading routes(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
-        boolean any = !DefaultRoutes.ofIpv4(text.lines(), true).isEmpty();
-        return Reading.of(any | !DefaultRoutes.ofIpv6(text.lines()).isEmpty());
+        boolean any = !DefaultGatewayReader.ofIpv4(text.lines(), true).isEmpty();
+        return Reading.of(any | !DefaultGatewayReader.ofIpv6(text.lines()).isEmpty());
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.protocols.RedisProber;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -179,11 +179,11 @@ class RedisCheckTest {
                 "" + key,
                 "--tls-ca-cert-file",
                 "" + authorities)) {
-            CheckTls shown = new CheckTls(
+            HealthCheckTlsSettings shown = new HealthCheckTlsSettings(
                     true,
                     Optional.of(authorities),
                     Optional.empty(),
-                    Optional.of(new CheckTls.Credentials(certificate, key)));
+                    Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)));
             Backends secure = Backends.at(port)
                     .timeout(LONG)
                     .check(common -> new Check.Redis(

@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bolabaden.outrider.config.registry.AddressRule;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -98,7 +98,7 @@ class ResolverTest {
         known();
         now += Duration.ofSeconds(11).toNanos();
         names = name -> {
-            throw new UnknownHostException(AddressRule.LOOPBACK);
+            throw new UnknownHostException(AllowedAddressPolicy.LOOPBACK);
         };
         find();
         work();

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingHttpServer;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,8 +52,8 @@ class TlsKindTest {
         return TestingHttpServer.overTls(certificates.server(certificate), TestingHttpServer.status(200, "ok"));
     }
 
-    private static CheckTls trusting(Path file) {
-        return new CheckTls(true, Optional.of(file), Optional.empty(), Optional.empty());
+    private static HealthCheckTlsSettings trusting(Path file) {
+        return new HealthCheckTlsSettings(true, Optional.of(file), Optional.empty(), Optional.empty());
     }
 
     private static Backends handshake(TestingHttpServer server, Duration minValidity) {
@@ -95,7 +95,8 @@ class TlsKindTest {
         try (TestingHttpServer server = showing("good")) {
             Backends plain = Backends.at(server.port()).timeout(LONG).checkTls(trusting(authorities));
             assertThat(engine.outcome(plain)).isEqualTo("passed");
-            assertThat(engine.outcome(plain.checkTls(CheckTls.ON))).isEqualTo("tls:untrusted");
+            assertThat(engine.outcome(plain.checkTls(HealthCheckTlsSettings.ON)))
+                    .isEqualTo("tls:untrusted");
             assertThat(engine.outcome(plain.checkTls(trusting(authorities)).body("nothing of that kind")))
                     .isEqualTo("body_mismatch");
         }
@@ -105,7 +106,8 @@ class TlsKindTest {
     void aBackendOfHttpsIsCheckedInTheClearIfTheCheckSaysSo() throws Exception {
         try (TestingHttpServer server = TestingHttpServer.answering(TestingHttpServer.status(200, "ok"))) {
             Backends secure = Backends.at(server.port()).timeout(LONG).url("https://localhost:" + server.port());
-            assertThat(engine.outcome(secure.checkTls(CheckTls.OFF))).isEqualTo("passed");
+            assertThat(engine.outcome(secure.checkTls(HealthCheckTlsSettings.OFF)))
+                    .isEqualTo("passed");
         }
     }
 
@@ -161,15 +163,16 @@ class TlsKindTest {
         Path key = Files.writeString(own.resolve("key.pem"), TestingCertificates.block("RSA PRIVATE KEY", pkcs1));
         Path certificate = Files.writeString(own.resolve("cert.pem"), certificates.pem("elsewhere"));
 
-        X509KeyManager keys = (X509KeyManager) PemFiles.credentials(new CheckTls.Credentials(certificate, key))[0];
+        X509KeyManager keys =
+                (X509KeyManager) PemFiles.credentials(new HealthCheckTlsSettings.Credentials(certificate, key))[0];
         assertThat(keys.getPrivateKey("own")).isEqualTo(rsa);
     }
 
-    private static CheckTls showing(Path certificate, Path key) {
-        return new CheckTls(
+    private static HealthCheckTlsSettings showing(Path certificate, Path key) {
+        return new HealthCheckTlsSettings(
                 true,
                 Optional.of(authorities),
                 Optional.empty(),
-                Optional.of(new CheckTls.Credentials(certificate, key)));
+                Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)));
     }
 }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HeaderValue;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
-import org.bolabaden.outrider.health.probe.PeerDetails;
+import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,7 +111,7 @@ class HttpResponseHeadersTest {
 
         Prober there = ((NextStep.Reconnect) next).next().begin();
         ByteBuffer asked = ByteBuffer.allocate(1_000);
-        ((NextStep.Say) there.connected(Instant.EPOCH, PeerDetails.NOTHING)).writeTo(asked);
+        ((NextStep.Say) there.connected(Instant.EPOCH, ProbeTargetDetails.NOTHING)).writeTo(asked);
         assertThat(new String(asked.array(), StandardCharsets.US_ASCII)).startsWith("GET /there HTTP/1.1");
     }
 

@@ -58,8 +58,8 @@ class TcpActivityTest {
                 Socket client = new Socket(listener.getInetAddress(), listener.getLocalPort());
                 Socket server = listener.accept()) {
             InetSocketAddress address = new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
-            assertThat(TcpActivities.to(Set.of(address), Set.of())).hasSize(1);
-            assertThat(TcpActivities.ofOthersTo(Set.of(address)))
+            assertThat(TcpInfoReader.to(Set.of(address), Set.of())).hasSize(1);
+            assertThat(TcpInfoReader.ofOthersTo(Set.of(address)))
                     .as("without this process's own")
                     .isEmpty();
             assertThat(isRunning(address)).isFalse();
@@ -79,7 +79,7 @@ class TcpActivityTest {
 
             server.getOutputStream().write(1);
             await().until(() ->
-                    TcpActivities.to(Set.of(address), Set.of()).getFirst().unread());
+                    TcpInfoReader.to(Set.of(address), Set.of()).getFirst().unread());
             assertThat(isRunning(address)).isTrue();
         }
     }
@@ -90,6 +90,6 @@ class TcpActivityTest {
     }
 
     private static boolean isRunning(InetSocketAddress server) throws IOException {
-        return TcpActivities.to(Set.of(server), Set.of()).getFirst().hasRunningRequest(true);
+        return TcpInfoReader.to(Set.of(server), Set.of()).getFirst().hasRunningRequest(true);
     }
 }

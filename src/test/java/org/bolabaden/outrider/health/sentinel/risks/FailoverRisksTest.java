@@ -287,7 +287,7 @@ class FailoverRisksTest {
     }
 
     private List<String> causesAfter(int seconds) {
-        FailoverWatch watch = new FailoverWatch();
+        FailoverRiskReporter watch = new FailoverRiskReporter();
         watch.look(List.of(readiness()), START);
         watch.look(List.of(readiness()), START.plusSeconds(seconds));
         return watch.causes().stream().map(Cause::title).toList();
@@ -421,7 +421,7 @@ class FailoverRisksTest {
 
     @Test
     void aRiskBecomesACauseWhenItHasLastedFiveSecondsWithoutABreak() {
-        FailoverWatch watch = new FailoverWatch();
+        FailoverRiskReporter watch = new FailoverRiskReporter();
         stops(sentinel(2), "connection refused");
 
         watch.look(List.of(readiness()), START);

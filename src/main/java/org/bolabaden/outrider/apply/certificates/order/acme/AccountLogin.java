@@ -22,7 +22,7 @@ final class AccountLogin {
 
     private AccountLogin() {}
 
-    static Login at(AcmeAuthority authority, AcmeSession open) throws AcmeException, OrderException {
+    static Login at(AcmeClient authority, AcmeSession open) throws AcmeException, OrderException {
         AccountBuilder account = new AccountBuilder()
                 .addEmail(authority.email())
                 .agreeToTermsOfService()

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
 import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.shredzone.acme4j.Authorization;
@@ -37,7 +37,7 @@ public final class AcmeOrder {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     private final AcmeSession open;
-    private final NameSet names;
+    private final CertificateDomains names;
     private final Order order;
     private final List<Challenge> challenges = new ArrayList<>();
 
@@ -48,7 +48,7 @@ public final class AcmeOrder {
      */
     public record Issued(KeyedCertificate certificate, boolean replaces) {}
 
-    private AcmeOrder(AcmeSession open, NameSet names, Order order) {
+    private AcmeOrder(AcmeSession open, CertificateDomains names, Order order) {
         this.open = open;
         this.names = names;
         this.order = order;
@@ -57,10 +57,10 @@ public final class AcmeOrder {
     /** Places the order, and publishes the answers to its challenges. The authority counts no validation yet. */
     static AcmeOrder place(
             AcmeSession open,
-            AcmeAuthority authority,
-            NameSet names,
+            AcmeClient authority,
+            CertificateDomains names,
             Optional<String> replaces,
-            ChallengeAnswers answers)
+            ChallengeSolver answers)
             throws OrderException, InterruptedException {
         try {
             Login login = AccountLogin.at(authority, open);
@@ -94,7 +94,7 @@ public final class AcmeOrder {
         }
     }
 
-    private static Order create(AcmeSession open, Login login, NameSet names, Optional<String> replaces)
+    private static Order create(AcmeSession open, Login login, CertificateDomains names, Optional<String> replaces)
             throws AcmeException {
         if (replaces.isEmpty()
                 || open.session().resourceUrlOptional(Resource.RENEWAL_INFO).isEmpty()) {
@@ -114,8 +114,8 @@ public final class AcmeOrder {
         }
     }
 
-    private void publishAnswers(ChallengeAnswers answers) throws OrderException, InterruptedException {
-        List<ChallengeAnswers.Asked> asked = new ArrayList<>();
+    private void publishAnswers(ChallengeSolver answers) throws OrderException, InterruptedException {
+        List<ChallengeSolver.Asked> asked = new ArrayList<>();
         for (Authorization authorization : order.getAuthorizations()) {
             if (authorization.getStatus() != Status.VALID) {
                 String name = authorization.getIdentifier().getDomain();
@@ -126,7 +126,7 @@ public final class AcmeOrder {
                         .<Challenge>findChallenge(answers.type())
                         .orElseThrow(() -> refusal("the CA offers no " + answers.type() + " for " + name));
                 challenges.add(challenge);
-                asked.add(new ChallengeAnswers.Asked(
+                asked.add(new ChallengeSolver.Asked(
                         name, challenge instanceof Dns01Challenge dns ? dns.getDigest() : ""));
             }
         }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.support.time.Deadline;
-import org.bolabaden.outrider.support.tls.HostRoots;
 import org.bolabaden.outrider.support.tls.PemFiles;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.connector.Connection;
 import org.shredzone.acme4j.connector.DefaultConnection;
@@ -75,7 +75,7 @@ final class AcmeSession {
 
     private static SSLContext trusting(Optional<Path> caFile) throws OrderException {
         try {
-            return HostRoots.context(caFile);
+            return SystemTrustManager.context(caFile);
         } catch (PemFiles.UnreadableException unusable) {
             throw OrderException.local(String.valueOf(unusable.getMessage()), "correct certificates.ca_file");
         }

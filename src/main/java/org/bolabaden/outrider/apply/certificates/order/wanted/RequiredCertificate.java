@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.apply.certificates.order.wanted;
 
 import java.util.Optional;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /**
  * A certificate that the fleet needs.
@@ -10,9 +10,10 @@ import org.bolabaden.outrider.fleet.certificates.NameSet;
  * @param optional true for a wildcard that nothing asks for, and that only saves a certificate for each name
  * @param unsignable why the authority never signs these names, with the remedy
  */
-public record RequiredCertificate(NameSet names, boolean byDns, boolean optional, Optional<String> unsignable) {
+public record RequiredCertificate(
+        CertificateDomains names, boolean byDns, boolean optional, Optional<String> unsignable) {
 
-    public RequiredCertificate(NameSet names, boolean byDns) {
+    public RequiredCertificate(CertificateDomains names, boolean byDns) {
         this(names, byDns, false, Optional.empty());
     }
 
@@ -21,7 +22,7 @@ public record RequiredCertificate(NameSet names, boolean byDns, boolean optional
         return unsignable.isEmpty() && (byDns || !hasWildcard(names));
     }
 
-    public static boolean hasWildcard(NameSet names) {
+    public static boolean hasWildcard(CertificateDomains names) {
         return names.names().stream().anyMatch(name -> name.startsWith("*."));
     }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
 /**
  * Decides which certificates are needed to cover the served names.
@@ -34,10 +34,10 @@ public final class RequiredCertificates {
     public static List<RequiredCertificate> of(
             Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
         List<String> domains = dns.map(DnsSettings::domains).orElse(List.of());
-        List<String> names = served.stream().filter(NameSet::isName).toList();
+        List<String> names = served.stream().filter(CertificateDomains::isName).toList();
         Stream<RequiredCertificate> wildcards = Stream.concat(
                         names.stream(), Stream.of("*." + node.value().toLowerCase(Locale.ROOT)))
-                .filter(NameSet::isName)
+                .filter(CertificateDomains::isName)
                 .flatMap(name -> domainOf(name, domains).map(domain -> wildcard(name, domain)).stream())
                 .distinct()
                 .map(set -> new RequiredCertificate(
@@ -46,7 +46,7 @@ public final class RequiredCertificates {
         Stream<RequiredCertificate> others = names.stream()
                 .filter(name ->
                         !name.startsWith("*.") || domainOf(name, domains).isEmpty())
-                .map(NameSet::of)
+                .map(CertificateDomains::of)
                 .map(set -> new RequiredCertificate(
                         set,
                         dns.isPresent() && RequiredCertificate.hasWildcard(set),
@@ -57,7 +57,7 @@ public final class RequiredCertificates {
                 .toList();
     }
 
-    private static Optional<String> unsignable(NameSet set, boolean publicOnly) {
+    private static Optional<String> unsignable(CertificateDomains set, boolean publicOnly) {
         String name = set.names().getFirst();
         String why;
         if (!bare(name).contains(".")) {
@@ -79,11 +79,11 @@ public final class RequiredCertificates {
                 .min(Comparator.comparing(String::length));
     }
 
-    private static NameSet wildcard(String name, String domain) {
+    private static CertificateDomains wildcard(String name, String domain) {
         String parent = name.substring(name.indexOf('.') + 1);
         return name.equals(domain) || parent.equals(domain)
-                ? NameSet.of(domain, "*." + domain)
-                : NameSet.of("*." + parent);
+                ? CertificateDomains.of(domain, "*." + domain)
+                : CertificateDomains.of("*." + parent);
     }
 
     private static String bare(String name) {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.certificates.NameSet;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.routing.names.NameTable;
 import org.bolabaden.outrider.fleet.routing.names.WantedName;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -100,7 +100,7 @@ public final class ServedNames {
                 .flatMap(backend -> backend.url().stream())
                 .filter(url -> "https".equals(url.getScheme()))
                 .map(url -> Endpoint.of(url).host().toLowerCase(Locale.ROOT))
-                .filter(host -> NameSet.isName(host) && host.contains("."))
+                .filter(host -> CertificateDomains.isName(host) && host.contains("."))
                 .filter(host -> self.couldBe(new NodeName(host.substring(host.indexOf('.') + 1))));
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Lists the files that hold secrets, by the settings that name them. */
 public final class SecretPaths {
@@ -29,7 +29,7 @@ public final class SecretPaths {
         found.add("api.read_token_file", settings.api().readTokenFile());
         found.add("api.tls.key_file", settings.api().tls().map(tls -> tls.own().key()));
         found.add("peers.token_file", settings.peers().tokenFile());
-        found.add("peers.key_file", settings.peers().credentials().map(CheckTls.Credentials::key));
+        found.add("peers.key_file", settings.peers().credentials().map(HealthCheckTlsSettings.Credentials::key));
         settings.peers().store().ifPresent(found::look);
         found.add("otlp.headers_file", settings.otlp().headersFile());
         found.add(
@@ -46,7 +46,7 @@ public final class SecretPaths {
     private void look(PeerStore store) {
         String path = "peers." + (store instanceof PeerStore.Etcd ? "etcd" : "redis");
         add(path + ".password_file", store.login().map(Login::passwordFile));
-        add(path + ".key", store.credentials().map(CheckTls.Credentials::key));
+        add(path + ".key", store.credentials().map(HealthCheckTlsSettings.Credentials::key));
     }
 
     private void look(DnsSettings.Provider provider) {

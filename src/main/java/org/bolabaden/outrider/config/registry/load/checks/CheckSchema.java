@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
@@ -17,12 +17,12 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes {@code check:}, with the keys that all kinds of check share and those of each kind. */
 public final class CheckSchema {
-    public static final ScalarSchema<Duration> INTERVAL_FORM = Scalars.duration("50ms", "1d");
-    public static final ScalarSchema<Duration> TIMEOUT_FORM = Scalars.duration("1ms", "1m");
+    public static final ScalarSchema<Duration> INTERVAL_FORM = ScalarSchemas.duration("50ms", "1d");
+    public static final ScalarSchema<Duration> TIMEOUT_FORM = ScalarSchemas.duration("1ms", "1m");
 
     private static final Key<CheckKind> TYPE = Key.optional(
             "type",
-            Scalars.word("a type of check", CheckKinds.ALL, CheckKind::word),
+            ScalarSchemas.word("a type of check", CheckKinds.ALL, CheckKind::word),
             "The kind of check. Default: http for http services, tcp for tcp services.");
     static final Key<Duration> INTERVAL = Key.optional(
             "interval",
@@ -33,9 +33,11 @@ public final class CheckSchema {
             TIMEOUT_FORM,
             "The timeout for the whole check, including the DNS lookup. Default: health_checks.timeout.");
     static final Key<String> ADDRESS = Key.optional(
-            "address", LimitedSchema.host(Scalars.HOST), "The host to check, if not the one that gets the traffic.");
+            "address",
+            LimitedSchema.host(ScalarSchemas.HOST),
+            "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
-            Key.optional("port", Scalars.PORT, "The port to check, if not the one that gets the traffic.");
+            Key.optional("port", ScalarSchemas.PORT, "The port to check, if not the one that gets the traffic.");
     /** The keys that every kind of check has. */
     static final List<Key<?>> COMMON = List.of(ADDRESS, PORT, INTERVAL, TIMEOUT);
 

@@ -3,34 +3,38 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
 public final class CheckTlsSchema {
     private static final Key<Path> CA =
-            FilePaths.limited("ca", "PEM file with the CAs to trust. Default: as for the traffic.");
+            FilePathSchemas.limited("ca", "PEM file with the CAs to trust. Default: as for the traffic.");
     private static final Key<String> SERVER_NAME = Key.optional(
-            "server_name", Scalars.HOST, "The server name to send (SNI) and verify. Default: as for the traffic.");
+            "server_name",
+            ScalarSchemas.HOST,
+            "The server name to send (SNI) and verify. Default: as for the traffic.");
     private static final Key<Path> CERTIFICATE =
-            FilePaths.limited("certificate", "PEM file with the client certificate and its chain.");
-    private static final Key<Path> KEY = FilePaths.limited(
+            FilePathSchemas.limited("certificate", "PEM file with the client certificate and its chain.");
+    private static final Key<Path> KEY = FilePathSchemas.limited(
             "key", "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
-    private static final MappingSchema<CheckTls> IN_FULL = MappingSchema.of(
+    private static final MappingSchema<HealthCheckTlsSettings> IN_FULL = MappingSchema.of(
             "a mapping with ca, server_name, certificate or key",
             List.of(CA, SERVER_NAME, CERTIFICATE, KEY),
-            fields ->
-                    new CheckTls(true, fields.get(CA), fields.get(SERVER_NAME), credentials(fields, CERTIFICATE, KEY)));
+            fields -> new HealthCheckTlsSettings(
+                    true, fields.get(CA), fields.get(SERVER_NAME), credentials(fields, CERTIFICATE, KEY)));
 
-    public static final Schema<CheckTls> FORM = new EitherSchema<>(
-            Scalars.truth("a switch for TLS").map(wanted -> wanted ? CheckTls.ON : CheckTls.OFF), IN_FULL);
-    static final Key<CheckTls> TLS = Key.optional(
+    public static final Schema<HealthCheckTlsSettings> FORM = new EitherSchema<>(
+            ScalarSchemas.truth("a switch for TLS")
+                    .map(wanted -> wanted ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
+            IN_FULL);
+    static final Key<HealthCheckTlsSettings> TLS = Key.optional(
             "tls",
             FORM,
             "Enables or configures TLS. Default: same as the traffic for http checks, off" + " for tcp and redis.");
@@ -41,11 +45,13 @@ public final class CheckTlsSchema {
      * Reads a certificate and its private key, which may be in the same file. A key without a certificate is reported
      * as a mistake.
      */
-    public static Optional<CheckTls.Credentials> credentials(Fields fields, Key<Path> certificate, Key<Path> key) {
+    public static Optional<HealthCheckTlsSettings.Credentials> credentials(
+            Fields fields, Key<Path> certificate, Key<Path> key) {
         if (fields.has(key) && !fields.has(certificate)) {
             fields.error("'" + certificate.name() + "' is missing, expected the certificate that belongs to 'key'");
         }
         return fields.get(certificate)
-                .map(file -> new CheckTls.Credentials(file, fields.get(key).orElse(file)));
+                .map(file -> new HealthCheckTlsSettings.Credentials(
+                        file, fields.get(key).orElse(file)));
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.Check.Dns.RecordType;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Values;
@@ -15,22 +15,22 @@ final class DnsCheckSchema implements CheckKind {
             "query",
             // Accepts any name that a DNS server can have, which is more than host names: underscores and the root are
             // allowed.
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "a name to ask for",
                     "a name such as site.example.org",
                     "\\.|(?=.{1,253}$)[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?"),
             "The name to ask for.");
     private static final Key<RecordType> RECORD = Key.optional(
             "record",
-            Scalars.word("a type of record", List.of(RecordType.values()), Enum::name),
+            ScalarSchemas.word("a type of record", List.of(RecordType.values()), Enum::name),
             RecordType.A,
             "The type of record to ask for.");
     private static final Key<String> ANSWER = Key.optional(
             "answer",
-            Scalars.matching("an answer", "an address, a name or a text of 1 to 255 characters", "[ -~]{1,255}"),
+            ScalarSchemas.matching("an answer", "an address, a name or a text of 1 to 255 characters", "[ -~]{1,255}"),
             "The value that one of the records must have (A, AAAA, CNAME, NS, PTR, TXT). Default: any.");
     private static final Key<Check.Dns.Transport> TRANSPORT = Key.optional(
-                    "transport", Scalars.word("a transport", Check.Dns.Transport.class), "Ask over UDP or TCP.")
+                    "transport", ScalarSchemas.word("a transport", Check.Dns.Transport.class), "Ask over UDP or TCP.")
             .byDefault(Check.Dns.Transport.UDP, "udp");
     // A placeholder for a missing query. The mistake was reported, so this registry never takes effect.
     private static final String MISSING = ".";

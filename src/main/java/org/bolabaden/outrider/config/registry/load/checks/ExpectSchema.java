@@ -11,11 +11,11 @@ import org.bolabaden.outrider.config.registry.checks.Regex;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.checks.TcpExpectation;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
+import org.bolabaden.outrider.config.registry.yaml.Inheritable;
 import org.bolabaden.outrider.config.registry.yaml.Key;
-import org.bolabaden.outrider.config.registry.yaml.Layered;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
@@ -37,11 +37,12 @@ final class ExpectSchema {
             "The status codes that pass. Default for a check that sets only timings: 200-499.");
     private static final Key<String> BODY = Key.optional(
             "body",
-            Scalars.text("an expected body", "text of 1 to 1024 characters", 1024),
+            ScalarSchemas.text("an expected body", "text of 1 to 1024 characters", 1024),
             "A text that the first 64 KiB of the body contain.");
     private static final Key<Regex> BODY_REGEX = Key.optional(
             "body_regex",
-            Scalars.text("a regular expression", "an RE2 expression of 1 to " + Regex.MAX + " characters", Regex.MAX)
+            ScalarSchemas.text(
+                            "a regular expression", "an RE2 expression of 1 to " + Regex.MAX + " characters", Regex.MAX)
                     .map(Regex::new),
             "An RE2 expression that matches somewhere in the first 64 KiB of the body.");
     private static final Key<Map<String, HeaderValue>> HEADERS = Key.optional(
@@ -59,7 +60,7 @@ final class ExpectSchema {
      * @param http the keys of the mapping; empty if the value does not fit an HTTP check
      * @param tcp the expected text; empty if the value does not fit a TCP check
      */
-    record Expected(Optional<Values> http, Optional<TcpExpectation> tcp) implements Layered {
+    record Expected(Optional<Values> http, Optional<TcpExpectation> tcp) implements Inheritable {
         @Override
         public Object over(Object far) {
             return far instanceof Expected other

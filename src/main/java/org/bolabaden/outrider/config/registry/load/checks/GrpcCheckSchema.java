@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
 final class GrpcCheckSchema implements CheckKind {
     private static final Key<String> SERVICE = Key.optional(
             "grpc_service",
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "a gRPC service",
                     "a name such as shop.v1.Cart, at most 256 visible characters, or nothing",
                     "[!-~]{0,256}"),

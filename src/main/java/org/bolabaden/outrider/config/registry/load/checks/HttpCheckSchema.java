@@ -7,7 +7,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 
@@ -17,7 +17,7 @@ final class HttpCheckSchema implements CheckKind {
                     "path",
                     // Allows the characters of RFC 3986, and none that a proxy's configuration would take for quoting
                     // or a comment.
-                    Scalars.matching(
+                    ScalarSchemas.matching(
                             "a request path",
                             "a path such as /_healthz, at most 1024 characters of a URL",
                             "/[A-Za-z0-9._~!$&'()*+,;=:@%/?-]{0,1023}"),
@@ -25,20 +25,20 @@ final class HttpCheckSchema implements CheckKind {
             .byDefault("/");
     private static final Key<String> METHOD = Key.optional(
             "method",
-            Scalars.matching("an HTTP method", "a word such as GET or HEAD", "[A-Z]{1,16}"),
+            ScalarSchemas.matching("an HTTP method", "a word such as GET or HEAD", "[A-Z]{1,16}"),
             "GET",
             "The HTTP method.");
     static final Key<String> HOST = Key.optional(
             "host",
-            Scalars.HOST,
+            ScalarSchemas.HOST,
             "The Host header and the name in TLS. Default: the service's name, or the host of the backend's url.");
     private static final Key<Map<String, String>> HEADERS = Key.optional(
             "headers", HeadersSchema.SENT_ONES, "More request headers, such as {Authorization: \"Bearer …\"}.");
-    private static final Key<Boolean> FOLLOW =
-            Scalars.flag("follow_redirects", false, "Follow redirects to other paths of the backend, five at most.");
+    private static final Key<Boolean> FOLLOW = ScalarSchemas.flag(
+            "follow_redirects", false, "Follow redirects to other paths of the backend, five at most.");
     private static final Key<HttpVersion> VERSION = Key.optional(
                     "http_version",
-                    Scalars.word("a version of HTTP", List.of(HttpVersion.values()), HttpVersion::word),
+                    ScalarSchemas.word("a version of HTTP", List.of(HttpVersion.values()), HttpVersion::word),
                     "The HTTP version. Without TLS, 2 means h2c with prior knowledge.")
             .byDefault(HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_1.word());
 

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
@@ -15,16 +15,17 @@ import org.bolabaden.outrider.support.secret.Login;
 /** Describes the keys of a Redis check. */
 public final class RedisCheckSchema implements CheckKind {
     public static final ScalarSchema<String> USER_NAME =
-            Scalars.matching("a user's name", "1 to 128 visible characters", "[\\x21-\\x7e]{1,128}");
-    public static final ScalarSchema<Duration> LAG = Scalars.duration("1s", "1d");
+            ScalarSchemas.matching("a user's name", "1 to 128 visible characters", "[\\x21-\\x7e]{1,128}");
+    public static final ScalarSchema<Duration> LAG = ScalarSchemas.duration("1s", "1d");
     private static final Key<Check.Redis.Role> ROLE = Key.optional(
             "role",
-            Scalars.word("a role", List.of(Check.Redis.Role.PRIMARY, Check.Redis.Role.REPLICA), Check.Redis.Role::word),
+            ScalarSchemas.word(
+                    "a role", List.of(Check.Redis.Role.PRIMARY, Check.Redis.Role.REPLICA), Check.Redis.Role::word),
             "The required Redis role. A replica's link to its primary must be up. Default: either.");
     private static final Key<Duration> MAX_LAG =
             Key.optional("max_lag", LAG, "The maximum time since a replica last heard from its primary.");
     private static final Key<String> USER = Key.optional("user", USER_NAME, "The ACL user. Default: the default user.");
-    private static final Key<Path> PASSWORD_FILE = FilePaths.limited(
+    private static final Key<Path> PASSWORD_FILE = FilePathSchemas.limited(
             "password_file",
             "File with the password in its first line. Read again every 10 s, and when it is refused.");
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load.checks;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.Values;
@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
 final class TlsCheckSchema implements CheckKind {
     private static final Key<Duration> MIN_VALIDITY = Key.optional(
             "min_validity",
-            Scalars.duration("0s", "365d"),
+            ScalarSchemas.duration("0s", "365d"),
             Duration.ZERO,
             "How much longer the certificate must be valid.");
 

@@ -16,17 +16,17 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 public final class HeadersSchema {
     public static final String NAME = "[A-Za-z0-9-]{1,64}";
     private static final Set<String> OURS = Set.of("host", "connection", "content-length", "transfer-encoding");
-    private static final ScalarSchema<String> SENT_NAME = Scalars.matching(
+    private static final ScalarSchema<String> SENT_NAME = ScalarSchemas.matching(
                     "the name of a header to send",
                     "1 to 64 letters, digits and hyphens, and not Host (see 'host'), Connection, Content-Length or Transfer-Encoding",
                     NAME)
             .onlyIf(name -> !OURS.contains(name.toLowerCase(Locale.ROOT)));
-    private static final ScalarSchema<String> SENT = Scalars.matching(
+    private static final ScalarSchema<String> SENT = ScalarSchemas.matching(
                     "the value of a header", "up to 1024 visible ASCII characters and spaces", "[\\x20-\\x7e]{0,1024}")
             // Variables are not expanded, so the value would be sent literally, as a credential that does not exist.
             .onlyIf(value -> !value.contains("${"))
             .neverShown();
-    private static final ScalarSchema<HeaderValue> EXPECTED = Scalars.text(
+    private static final ScalarSchema<HeaderValue> EXPECTED = ScalarSchemas.text(
                     "what a header must be",
                     "a text of 1 to 1024 characters, or a tilde and an RE2 expression",
                     Regex.MAX)
@@ -43,11 +43,12 @@ public final class HeadersSchema {
     public static final Schema<Map<String, String>> SENT_ONES =
             byName(new TableSchema<>(SENT_NAME, SENT, "a mapping of header names to values"));
     public static final Schema<Map<String, HeaderValue>> EXPECTED_ONES = byName(new TableSchema<>(
-            Scalars.matching("the name of a header", "1 to 64 letters, digits and hyphens", NAME),
+            ScalarSchemas.matching("the name of a header", "1 to 64 letters, digits and hyphens", NAME),
             EXPECTED,
             "a mapping of header names to values"));
     public static final Schema<Map<String, String>> JSON = byName(new TableSchema<>(
-            Scalars.matching("a JSON pointer", "a pointer such as /status or /checks/0/ok", "(?:/[^/]{0,128}){1,16}"),
+            ScalarSchemas.matching(
+                    "a JSON pointer", "a pointer such as /status or /checks/0/ok", "(?:/[^/]{0,128}){1,16}"),
             VALUE,
             "a mapping of JSON pointers to values, such as {/status: UP}"));
 

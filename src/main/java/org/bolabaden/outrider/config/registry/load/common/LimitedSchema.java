@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.bolabaden.outrider.config.registry.settings.RegistryLimits;
+import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
@@ -17,21 +17,21 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml;
  * @param form the schema without the restriction
  * @param refusal returns why a value is not allowed, or empty if it is allowed
  */
-public record LimitedSchema<T>(Schema<T> form, BiFunction<RegistryLimits, T, Optional<String>> refusal)
+public record LimitedSchema<T>(Schema<T> form, BiFunction<RegistryRightsCheck, T, Optional<String>> refusal)
         implements Schema<T> {
     /** Restricts a path to the files that the registry may read. */
     public static Schema<Path> file(Schema<Path> form) {
-        return new LimitedSchema<>(form, RegistryLimits::ofFile);
+        return new LimitedSchema<>(form, RegistryRightsCheck::ofFile);
     }
 
     /** Restricts a host to those that the registry may connect to. */
     public static Schema<String> host(Schema<String> form) {
-        return new LimitedSchema<>(form, RegistryLimits::ofHost);
+        return new LimitedSchema<>(form, RegistryRightsCheck::ofHost);
     }
 
     /** Allows a command only if the registry may run commands. */
     public static Schema<List<String>> command(Schema<List<String>> form) {
-        return new LimitedSchema<>(form, RegistryLimits::ofCommand);
+        return new LimitedSchema<>(form, RegistryRightsCheck::ofCommand);
     }
 
     @Override

@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.PathUrls;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
@@ -39,17 +39,18 @@ public final class AccessSchema {
 
     static final Key<List<String>> ALLOW =
             Key.optional("allow", ADDRESSES, "The only addresses or ranges that may connect. Default: all.");
-    static final Key<Path> BASIC_AUTH =
-            FilePaths.limited("basic_auth", "File with users and their password hashes, as `htpasswd -B` writes it.");
+    static final Key<Path> BASIC_AUTH = FilePathSchemas.limited(
+            "basic_auth", "File with users and their password hashes, as `htpasswd -B` writes it.");
 
-    private static final ScalarSchema<URI> ASKED = PathUrls.of("the server that decides")
+    private static final ScalarSchema<URI> ASKED = UrlSchemas.of("the server that decides")
             .onlyIf(url -> Endpoint.of(url).port() > 0)
             .map(url -> URI.create(url.toASCIIString()));
     private static final Key<URI> URL = Key.required("url", ASKED, "The URL of the auth server.");
     private static final Key<List<String>> HEADERS = Key.optional(
             "headers",
             new ListSchema<>(
-                    Scalars.matching("the name of a header", "1 to 64 letters, digits and hyphens", HeadersSchema.NAME),
+                    ScalarSchemas.matching(
+                            "the name of a header", "1 to 64 letters, digits and hyphens", HeadersSchema.NAME),
                     0,
                     "a list such as [Remote-User]"),
             "The headers of the auth server's response that the backend gets, such as Remote-User.");
@@ -75,8 +76,8 @@ public final class AccessSchema {
                             schema -> schema.put("pattern", "^" + RATE.pattern() + "$"))
                     .ofAmounts(),
             "How many requests one address may make at one node, such as 100/10s.");
-    static final Key<Long> MAX_BODY =
-            Key.optional("max_body", Scalars.size("1kB", "100GB"), "The largest body of a request, such as 10MB.");
+    static final Key<Long> MAX_BODY = Key.optional(
+            "max_body", ScalarSchemas.size("1kB", "100GB"), "The largest body of a request, such as 10MB.");
 
     private AccessSchema() {}
 

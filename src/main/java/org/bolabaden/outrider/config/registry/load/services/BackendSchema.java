@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -28,15 +28,15 @@ public final class BackendSchema {
     /** A URL that is nothing but scheme, host and port; the host may have underscores, as Docker's names do. */
     public static final ScalarSchema<URI> URL_FORM = urlOf("a backend");
 
-    private static final Key<String> HOST = Key.optional("host", Scalars.HOST, "The node, or any other host.");
-    private static final Key<Integer> PORT = Key.optional("port", Scalars.PORT, "The port on that host.");
+    private static final Key<String> HOST = Key.optional("host", ScalarSchemas.HOST, "The node, or any other host.");
+    private static final Key<Integer> PORT = Key.optional("port", ScalarSchemas.PORT, "The port on that host.");
     private static final Key<URI> URL = Key.optional(
             "url",
             URL_FORM,
             "Instead of host and port: the service behind another proxy, such as https://www.node2.example.org.");
     private static final Key<Integer> WEIGHT = Key.optional(
             "weight",
-            Scalars.wholeNumber("a weight", 0, Weight.MAX),
+            ScalarSchemas.wholeNumber("a weight", 0, Weight.MAX),
             Weight.DEFAULT.value(),
             "Its share of the traffic. 0: no new sessions.");
 
@@ -62,10 +62,12 @@ public final class BackendSchema {
     private static Optional<RawBackend> word(String text) {
         return URL_FORM.parse(text)
                 .map(url -> new RawBackend(Endpoint.of(url), Weight.DEFAULT, Optional.of(url)))
-                .or(() -> Scalars.ENDPOINT
+                .or(() -> ScalarSchemas.ENDPOINT
                         .parse(text)
-                        .filter(at -> Scalars.HOST.parse(at.host()).isPresent()
-                                && Scalars.PORT.parse(String.valueOf(at.port())).isPresent())
+                        .filter(at -> ScalarSchemas.HOST.parse(at.host()).isPresent()
+                                && ScalarSchemas.PORT
+                                        .parse(String.valueOf(at.port()))
+                                        .isPresent())
                         .map(at -> new RawBackend(at, Weight.DEFAULT, Optional.empty())));
     }
 
@@ -78,10 +80,10 @@ public final class BackendSchema {
         if (written.find(PORT.name()).isPresent()
                 || host.isEmpty()
                 || !(host.get().value() instanceof Yaml.Scalar text)
-                || Scalars.HOST.parse(text.text()).isPresent()) {
+                || ScalarSchemas.HOST.parse(text.text()).isPresent()) {
             return written;
         }
-        return Scalars.ENDPOINT
+        return ScalarSchemas.ENDPOINT
                 .parse(text.text())
                 .map(at -> {
                     List<Yaml.Entry> entries = new ArrayList<>(written.entries());

@@ -4,8 +4,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
@@ -26,7 +26,7 @@ public final class DiscoverySchema {
             "Where the other nodes reach this node's Traefik. Default: https:// and this node's address in `nodes`.");
     private static final Key<Path> CA_FILE = Key.optional(
             "ca_file",
-            FilePaths.PLAIN_FORM,
+            FilePathSchemas.PLAIN_FORM,
             "PEM file with the CAs that signed the nodes' certificates. Default: the system's.");
 
     private static final Key<Path> DOCKER = Key.optional(
@@ -40,7 +40,7 @@ public final class DiscoverySchema {
 
     private static final Key<Endpoint> HOP_BIND = Key.optional(
             "hop_bind",
-            Scalars.ENDPOINT,
+            ScalarSchemas.ENDPOINT,
             "Where HAProxy listens for this node's Traefik, to pass requests on with the client's address."
                     + " A Traefik in a bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
 
@@ -58,7 +58,7 @@ public final class DiscoverySchema {
     private static final Key<List<String>> NAMES = Key.optional(
             "names",
             new ListSchema<>(
-                    Scalars.matching(
+                    ScalarSchemas.matching(
                             "a pattern of host names",
                             "a host name, optionally with *, or with a leading ! to keep it local to each node",
                             "!?[A-Za-z0-9*_.-]{1,253}"),
@@ -70,7 +70,8 @@ public final class DiscoverySchema {
     private static final Key<List<String>> HARMLESS = Key.optional(
             "harmless",
             new ListSchema<>(
-                    Scalars.matching("a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
+                    ScalarSchemas.matching(
+                            "a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
                     0,
                     "a list such as [bans@file]"),
             "Middlewares that do not filter by client address. Their routes are shared even if nodes forward that"

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Mode;
 import org.bolabaden.outrider.config.registry.values.MaintenanceWindow.Once;
@@ -45,17 +45,17 @@ final class MaintenanceSchema {
     private static final Key<List<DayOfWeek>> DAYS = Key.optional(
             "days",
             new ListSchema<>(
-                    Scalars.word("a day", List.of(DayOfWeek.values()), MaintenanceSchema::word),
+                    ScalarSchemas.word("a day", List.of(DayOfWeek.values()), MaintenanceSchema::word),
                     1,
                     "a list of days such as [sat, sun]"),
             "The days on which a repeated window begins. Default: every day.");
     private static final Key<LocalTime> AT = Key.optional(
             "at",
-            Scalars.matching("a time of day", "hours and minutes such as 03:00", "([01][0-9]|2[0-3]):[0-5][0-9]")
+            ScalarSchemas.matching("a time of day", "hours and minutes such as 03:00", "([01][0-9]|2[0-3]):[0-5][0-9]")
                     .map(LocalTime::parse),
             "When a repeated window begins, in its time zone.");
     private static final Key<Duration> FOR =
-            Key.optional("for", Scalars.duration("1m", "7d"), "How long a repeated window lasts.");
+            Key.optional("for", ScalarSchemas.duration("1m", "7d"), "How long a repeated window lasts.");
     private static final Key<ZoneId> TIMEZONE = Key.optional(
                     "timezone",
                     ScalarSchema.text(
@@ -67,12 +67,12 @@ final class MaintenanceSchema {
             .byDefault(ZoneOffset.UTC, "UTC");
     private static final Key<Mode> MODE = Key.optional(
                     "mode",
-                    Scalars.word("a mode", Mode.class),
+                    ScalarSchemas.word("a mode", Mode.class),
                     "mute suppresses warnings. drain also stops new sessions, if another backend can serve.")
             .byDefault(Mode.MUTE, Mode.MUTE.key());
     private static final Key<String> REASON = Key.optional(
             "reason",
-            Scalars.text("a reason", "a text of 1 to 200 characters", 200).onlyIf(text -> !text.isBlank()),
+            ScalarSchemas.text("a reason", "a text of 1 to 200 characters", 200).onlyIf(text -> !text.isBlank()),
             "What it is for. Shown in events.");
 
     private static final Schema<MaintenanceWindow> WINDOW = MappingSchema.checked(

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.observe.QuotableText;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * Resolves the keys about a service's primary, once its backends and checks are known.
@@ -39,7 +39,7 @@ record PrimaryAssembly(NodeLookup nodes, ErrorCollector mistakes) {
         Optional<Check.Redis> asked = redis(check);
         return new PrimarySource.ByRole(
                 asked.flatMap(Check.Redis::login),
-                asked.flatMap(Check.Redis::tls).orElse(CheckTls.OFF));
+                asked.flatMap(Check.Redis::tls).orElse(HealthCheckTlsSettings.OFF));
     }
 
     private Optional<PrimarySource> named(Located<Choice> choice, List<Backend> backends) {
@@ -93,10 +93,10 @@ record PrimaryAssembly(NodeLookup nodes, ErrorCollector mistakes) {
         Check own = parent.backends().getFirst().check();
         Optional<Check.Redis> asked = redis(own);
         Optional<Login> login = asked.flatMap(Check.Redis::login);
-        Optional<CheckTls> tls = asked.flatMap(Check.Redis::tls);
+        Optional<HealthCheckTlsSettings> tls = asked.flatMap(Check.Redis::tls);
         if (parent.sentinel().isPresent()) {
             login = parent.sentinel().get().redis();
-            tls = Optional.of(parent.sentinel().get().redisTls()).filter(CheckTls::wanted);
+            tls = Optional.of(parent.sentinel().get().redisTls()).filter(HealthCheckTlsSettings::wanted);
         }
         return new Check.Redis(
                 asked.map(Check.Redis::common).orElse(new Check.Common(own.schedule())),

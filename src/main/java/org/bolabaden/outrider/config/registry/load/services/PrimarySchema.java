@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -33,7 +33,7 @@ final class PrimarySchema {
                             "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+)(:[0-9]{1,5})?$|^[0-9A-Fa-f:.]+$")),
             "Without Sentinel: the host of the primary, or role for the backend that answers ROLE with master.");
     static final Key<Integer> PORT =
-            Key.required("port", Scalars.PORT, "The port that HAProxy binds for it on every node.");
+            Key.required("port", ScalarSchemas.PORT, "The port that HAProxy binds for it on every node.");
     static final Key<Duration> MAX_LAG = Key.optional(
             "max_lag",
             RedisCheckSchema.LAG,
@@ -80,6 +80,6 @@ final class PrimarySchema {
     private static Optional<Choice> choice(String text) {
         return HostName.isValid(text)
                 ? Optional.of(new Choice(text, Optional.empty()))
-                : Scalars.ENDPOINT.parse(text).map(at -> new Choice(at.host(), Optional.of(at.port())));
+                : ScalarSchemas.ENDPOINT.parse(text).map(at -> new Choice(at.host(), Optional.of(at.port())));
     }
 }

@@ -49,7 +49,7 @@ record ProxyLoopCheck(NodeSettings settings, Predicate<String> ownAddress, boole
      */
     private static boolean bindsLikeBuiltIn(String input) {
         return !input.startsWith("builtin:")
-                && TemplateKinds.text(Path.of(input))
+                && BuiltinTemplateDetector.text(Path.of(input))
                         .filter(text -> text.contains("haproxy.tcpBinds("))
                         .isPresent();
     }

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.BackendEntry;
+import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.FollowedBackendOverride;
 import org.bolabaden.outrider.config.registry.MachineAddresses;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.ServedHost;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.WireProtocol;
@@ -157,8 +157,8 @@ public final class RegistryAssembly {
         return settings.haproxy().followed();
     }
 
-    private Map<String, BackendEntry> entries(NodeLookup lookup) {
-        BackendEntries entries = new BackendEntries(followsHaproxy(), mistakes);
+    private Map<String, FollowedBackendOverride> entries(NodeLookup lookup) {
+        FollowedBackendOverrides entries = new FollowedBackendOverrides(followsHaproxy(), mistakes);
         services.stream()
                 .filter(entries::accepts)
                 .takeWhile(_ -> !checkMemory.isExhausted())
@@ -167,11 +167,11 @@ public final class RegistryAssembly {
     }
 
     /** Returns the settings of the hosts whose backends come from container labels. */
-    private Map<String, ServedHost> hosts(NodeLookup lookup) {
-        LabelledHosts hosts =
-                new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
+    private Map<String, DiscoveredHostSettings> hosts(NodeLookup lookup) {
+        DiscoveredHostEntries hosts = new DiscoveredHostEntries(
+                discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
         services.stream()
-                .filter(service -> LabelledHosts.has(service) && !followsHaproxy())
+                .filter(service -> DiscoveredHostEntries.has(service) && !followsHaproxy())
                 .takeWhile(_ -> !checkMemory.isExhausted())
                 .forEach(service -> hosts.add(
                         service, service.keys().located(ServiceSchema.CHECK).map(own -> check(service, lookup))));

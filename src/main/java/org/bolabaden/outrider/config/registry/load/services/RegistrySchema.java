@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
@@ -24,19 +24,19 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
 
 /** Describes services.yaml, and the files that it includes. */
 public final class RegistrySchema {
-    private static final ScalarSchema<Integer> FORMAT = Scalars.wholeNumber("a version of this format", 1, 1);
+    private static final ScalarSchema<Integer> FORMAT = ScalarSchemas.wholeNumber("a version of this format", 1, 1);
     private static final Key<Integer> VERSION = Key.optional("version", FORMAT, "The version of the format: 1.");
     public static final Key<List<Located<String>>> INCLUDE = Key.optional(
             "include",
             new ListSchema<>(
                     IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
-    static final Key<String> ADDRESS =
-            Key.optional("address", LimitedSchema.host(Scalars.HOST), "Where the node is reached, if not by its name.");
+    static final Key<String> ADDRESS = Key.optional(
+            "address", LimitedSchema.host(ScalarSchemas.HOST), "Where the node is reached, if not by its name.");
     static final Key<List<TableSchema.Row<String, Values>>> NODES = Key.optional(
             "nodes",
             new TableSchema<>(
-                    Scalars.HOST,
+                    ScalarSchemas.HOST,
                     MappingSchema.of(
                             "a mapping such as {address: 10.8.0.1}, or {}",
                             List.of(ADDRESS, MaintenanceSchema.KEY),
@@ -56,7 +56,7 @@ public final class RegistrySchema {
             "defaults",
             MappingSchema.of("a mapping with check, http or tcp", List.of(CHECK, OF_HTTP, OF_TCP), fields -> fields),
             "What all services inherit.");
-    static final Key<Boolean> ALLOW_SHRINK = Scalars.flag(
+    static final Key<Boolean> ALLOW_SHRINK = ScalarSchemas.flag(
             "allow_shrink",
             false,
             "Accept that more than half of the services or backends are gone. Without it such a change needs confirmation.");

@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -23,19 +23,19 @@ import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Describes {@code sentinel:} of a tcp service. */
 final class SentinelSchema {
     private static final Key<String> MASTER = Key.required(
             "master",
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "the name of a Sentinel master", "letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,128}"),
             "The master name in the Sentinels' configuration.");
     private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new LimitedSchema<>(Scalars.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
+                    new LimitedSchema<>(ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
                     "a list such as [\"node1:26379\", \"node2:26379\", \"node3:26379\"]"),
@@ -45,7 +45,7 @@ final class SentinelSchema {
             RedisCheckSchema.USER_NAME,
             "The ACL user for Redis, and for the sentinels unless they have their own credentials."
                     + " Default: the default user.");
-    private static final Key<Path> PASSWORD_FILE = FilePaths.limited(
+    private static final Key<Path> PASSWORD_FILE = FilePathSchemas.limited(
             "password-file",
             "File with the password for Redis in its first line, and for the sentinels unless they have one of their"
                     + " own.");
@@ -53,19 +53,19 @@ final class SentinelSchema {
             "sentinel-user",
             RedisCheckSchema.USER_NAME,
             "The ACL user for the sentinels. Default: user, or with sentinel-password-file the default user.");
-    private static final Key<Path> SENTINEL_PASSWORD_FILE = FilePaths.limited(
+    private static final Key<Path> SENTINEL_PASSWORD_FILE = FilePathSchemas.limited(
             "sentinel-password-file",
             "File with the password for the sentinels in its first line. Default: password-file.");
-    private static final Key<CheckTls> TLS = Key.optional(
+    private static final Key<HealthCheckTlsSettings> TLS = Key.optional(
                     "tls",
                     CheckTlsSchema.FORM,
                     "Enables or configures TLS to Redis. Certificates are always" + " verified.")
-            .byDefault(CheckTls.OFF, BooleanNode.FALSE);
-    private static final Key<CheckTls> SENTINEL_TLS =
+            .byDefault(HealthCheckTlsSettings.OFF, BooleanNode.FALSE);
+    private static final Key<HealthCheckTlsSettings> SENTINEL_TLS =
             Key.optional("sentinel-tls", CheckTlsSchema.FORM, "The same for the sentinels. Default: as tls.");
     private static final Key<Duration> ISOLATION = Key.optional(
             "isolation",
-            Scalars.duration("1s", "1d"),
+            ScalarSchemas.duration("1s", "1d"),
             "Take the primary out when no majority of the sentinels has answered for this long. Default: never. See"
                     + " docs/reference/services.md#redis first.");
 
@@ -112,7 +112,7 @@ final class SentinelSchema {
         Optional<Login> login = written.get(SENTINEL_PASSWORD_FILE)
                 .map(file -> new Login(own, file))
                 .or(() -> redis.map(both -> new Login(own.or(both::user), both.passwordFile())));
-        CheckTls tls = written.value(TLS);
+        HealthCheckTlsSettings tls = written.value(TLS);
         return new SentinelSettings(
                 written.value(MASTER),
                 reached(written.value(SENTINELS), nodes, mistakes),

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
-import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
@@ -30,7 +30,7 @@ final class ServiceSchema {
     /** How many characters a tcp service's name may have. */
     static final int LONGEST_NAME = 253;
 
-    static final ScalarSchema<String> TCP_NAME = Scalars.matching(
+    static final ScalarSchema<String> TCP_NAME = ScalarSchemas.matching(
             "the name of a tcp service",
             "1 to " + LONGEST_NAME + " letters, digits, dots, hyphens or underscores",
             "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
@@ -53,10 +53,12 @@ final class ServiceSchema {
             "Where the service runs. Default: where [labels](labels.md) say; the service may then have only check, balance, maintenance and nodes.");
     static final Key<List<Located<String>>> NODES = Key.optional(
             "nodes",
-            new ListSchema<>(Scalars.HOST.located(), 1, "a list of nodes"),
+            new ListSchema<>(ScalarSchemas.HOST.located(), 1, "a list of nodes"),
             "For a service without backends: the only nodes whose containers may serve it.");
     static final Key<Balance> BALANCE = Key.optional(
-                    "balance", Scalars.word("a balance", Balance.class), "How new requests or sessions are spread.")
+                    "balance",
+                    ScalarSchemas.word("a balance", Balance.class),
+                    "How new requests or sessions are spread.")
             .byDefault(Balance.ROUNDROBIN, Balance.ROUNDROBIN.key());
     static final Key<RawCheck> CHECK =
             Key.optional("check", CheckSchema.FORM, "How the backends are checked. What is left out is inherited.");
@@ -77,13 +79,13 @@ final class ServiceSchema {
                     + " static).");
     static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",
-            new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
+            new ListSchema<>(TraefikNameSchemas.MIDDLEWARE, 0, "a list of middlewares"),
             "Traefik middlewares that each request passes first, such as authentication:"
                     + " [auth@file]. []: none is needed.");
-    static final Key<Integer> PORT =
-            Key.optional("port", Scalars.PORT, "The port that HAProxy binds on every node. Required with backends.");
+    static final Key<Integer> PORT = Key.optional(
+            "port", ScalarSchemas.PORT, "The port that HAProxy binds on every node. Required with backends.");
     static final Key<Boolean> IGNORE =
-            Scalars.flag("ignore", false, "With haproxy.follow: leave HAProxy's backend of this name alone.");
+            ScalarSchemas.flag("ignore", false, "With haproxy.follow: leave HAProxy's backend of this name alone.");
     static final Key<Boolean> STANDBYS = Key.optional(
             "standbys",
             IGNORE.form(),

@@ -10,11 +10,11 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.NodeLookup;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
-import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -53,7 +53,7 @@ public final class SiteSchema {
     static final Key<List<String>> PATHS = Key.optional(
             "paths",
             new ListSchema<>(
-                    Scalars.matching(
+                    ScalarSchemas.matching(
                                     "a request path",
                                     "a path such as /api, which is a prefix, or /api$, which is exact, made of"
                                             + " letters, digits and . _ ~ @ : = + -",
@@ -63,15 +63,15 @@ public final class SiteSchema {
                     "a list of at least one path, such as [/api]"),
             "The path prefixes that the service matches. A path that ends with $ must match exactly. Default: all.");
     private static final Key<Boolean> STRIP_PATH =
-            Scalars.flag("strip_path", false, "Remove the matched path, so that the backend gets /api/x as /x.");
+            ScalarSchemas.flag("strip_path", false, "Remove the matched path, so that the backend gets /api/x as /x.");
 
     private static final Schema<Map<String, String>> HEADERS = HeadersSchema.byName(new TableSchema<>(
-            Scalars.matching(
+            ScalarSchemas.matching(
                             "the name of a header to set",
                             "1 to 64 letters, digits and hyphens, and not Connection, Content-Length or Transfer-Encoding",
                             HeadersSchema.NAME)
                     .onlyIf(name -> !name.matches("(?i)connection|content-length|transfer-encoding")),
-            Scalars.matching(
+            ScalarSchemas.matching(
                             "the value of a header",
                             "up to 4096 visible ASCII characters and spaces, or \"\" to take it away",
                             "[\\x20-\\x7e]{0,4096}")
@@ -85,7 +85,8 @@ public final class SiteSchema {
             "Headers to set in each request to the backend. The value \"\" removes a header.");
     private static final Key<Map<String, String>> RESPONSE_HEADERS = Key.optional(
             "response_headers", HEADERS, "Headers to set in each answer to a client. The value \"\" removes a header.");
-    private static final Key<Boolean> COMPRESS = Scalars.flag("compress", false, "Compress answers that are text.");
+    private static final Key<Boolean> COMPRESS =
+            ScalarSchemas.flag("compress", false, "Compress answers that are text.");
     static final Key<Map<String, String>> REDIRECTS = Key.optional(
             "redirects",
             HeadersSchema.byName(new TableSchema<>(
@@ -94,7 +95,7 @@ public final class SiteSchema {
                             "a host name, a path, or a path that ends with /*",
                             SiteSchema::redirected,
                             schema -> schema.put("minLength", 1)),
-                    Scalars.matching(
+                    ScalarSchemas.matching(
                             "where clients are sent",
                             "a URL or a path, without a query",
                             "https?://[A-Za-z0-9._-]{1,253}(:[0-9]{1,5})?(/[A-Za-z0-9._~@:=+%/-]{0,1023})?|/(?!/)[A-Za-z0-9._~@:=+%/-]{0,1023}"),
@@ -102,20 +103,20 @@ public final class SiteSchema {
             "Permanent redirects, each from a host or a path to a URL or a path.");
 
     private static final Key<Boolean> STICKY =
-            Scalars.flag("sticky", false, "A cookie keeps a client with one backend.");
+            ScalarSchemas.flag("sticky", false, "A cookie keeps a client with one backend.");
     private static final Key<Duration> TIMEOUT = Key.optional(
             "timeout",
-            Scalars.duration("1s", "24d"),
+            ScalarSchemas.duration("1s", "24d"),
             "How long a backend may be silent before the proxy gives the request or session up.");
 
     private static final Key<Integer> MAX_SESSIONS = Key.optional(
             "max_sessions",
-            Scalars.wholeNumber("a number of sessions", 1, 1_000_000),
+            ScalarSchemas.wholeNumber("a number of sessions", 1, 1_000_000),
             "The most concurrent connections to each backend. Further requests wait for 5 s, and then get 503. HAProxy only.");
 
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
-            new ListSchema<>(LimitedSchema.file(FilePaths.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+            new ListSchema<>(LimitedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -123,15 +124,15 @@ public final class SiteSchema {
     private static final String ERROR_PAGE = "(40[013458]|413|429|50[0-4])[.](html|http)";
 
     private static final Key<String> RESOLVER =
-            Key.optional("resolver", TraefikNames.NAME, "Traefik's certificate resolver.");
+            Key.optional("resolver", TraefikNameSchemas.NAME, "Traefik's certificate resolver.");
     private static final Key<String> OPTIONS = Key.optional(
             "options",
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "TLS options",
                     "their name in Traefik, such as clients@file",
                     "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z]{1,64})?"),
             "Traefik's TLS options.");
-    private static final Key<Boolean> REQUIRED = Scalars.flag("required", true, "Redirect plain HTTP to HTTPS.");
+    private static final Key<Boolean> REQUIRED = ScalarSchemas.flag("required", true, "Redirect plain HTTP to HTTPS.");
     static final Key<Values> HTTPS = Key.optional(
             "https",
             MappingSchema.of(
@@ -141,12 +142,12 @@ public final class SiteSchema {
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            LimitedSchema.file(FilePaths.PLAIN_FORM),
+            LimitedSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
 
-    private static final Key<Boolean> PUBLIC = Scalars.flag(
+    private static final Key<Boolean> PUBLIC = ScalarSchemas.flag(
             "public",
             false,
             "Every node binds the port on all its addresses, regardless of haproxy.tcp_bind. A read pool stays"

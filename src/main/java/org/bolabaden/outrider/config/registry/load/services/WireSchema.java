@@ -8,14 +8,14 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
 import org.bolabaden.outrider.config.registry.WireProtocol;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
  * Describes the protocol for a service's backends. Traffic and checks use the same protocol, whichever of them it is
@@ -40,18 +40,23 @@ final class WireSchema {
 
     static final Key<Protocol> PROTOCOL = Key.optional(
             "protocol",
-            Scalars.word("a protocol", Protocol.class),
+            ScalarSchemas.word("a protocol", Protocol.class),
             "The protocol towards the backends. Default: that of the check.");
     static final Key<Integer> SEND_PROXY = Key.optional(
             "send_proxy",
-            Scalars.word("a version of the PROXY protocol", List.of(1, 2), version -> "v" + version),
+            ScalarSchemas.word("a version of the PROXY protocol", List.of(1, 2), version -> "v" + version),
             "Speak the PROXY protocol to backends.");
 
     private static final Key<Path> CA = Key.optional(
-            "ca", LimitedSchema.file(FilePaths.PLAIN_FORM), "PEM file with the CAs to trust, instead of the system's.");
+            "ca",
+            LimitedSchema.file(FilePathSchemas.PLAIN_FORM),
+            "PEM file with the CAs to trust, instead of the system's.");
     private static final Key<String> SERVER_NAME = Key.optional(
-            "server_name", Scalars.HOST, "The server name to send (SNI) and verify, instead of the" + " URL's host.");
-    private static final Key<Boolean> VERIFY = Scalars.flag("verify", true, "If false, any certificate is accepted.");
+            "server_name",
+            ScalarSchemas.HOST,
+            "The server name to send (SNI) and verify, instead of the" + " URL's host.");
+    private static final Key<Boolean> VERIFY =
+            ScalarSchemas.flag("verify", true, "If false, any certificate is accepted.");
     static final Key<Values> TLS = Key.optional(
             "tls",
             MappingSchema.of("a mapping with ca or server_name", List.of(CA, SERVER_NAME, VERIFY), fields -> {
@@ -90,10 +95,10 @@ final class WireSchema {
                         .allMatch(backend -> backend.value().url().isEmpty());
         Optional<Check> checked = direct ? checkedByTls(service, check) : Optional.empty();
         Optional<String> name = written.get(SERVER_NAME)
-                .or(() -> checked.flatMap(Check::tls).flatMap(CheckTls::serverName))
+                .or(() -> checked.flatMap(Check::tls).flatMap(HealthCheckTlsSettings::serverName))
                 .or(() -> checked.flatMap(Check::askedHost));
         return new UpstreamTls(
-                written.get(CA).or(() -> checked.flatMap(Check::tls).flatMap(CheckTls::ca)),
+                written.get(CA).or(() -> checked.flatMap(Check::tls).flatMap(HealthCheckTlsSettings::ca)),
                 direct && checked.isEmpty()
                         ? name.or(wire::host)
                                 .or(() -> Optional.of(service.name().value().value()))
@@ -102,7 +107,7 @@ final class WireSchema {
 
     private static Optional<Check> checkedByTls(RawService service, Check check) {
         return checksOfTrafficPort(service, check)
-                .filter(one -> one.tls().filter(CheckTls::wanted).isPresent())
+                .filter(one -> one.tls().filter(HealthCheckTlsSettings::wanted).isPresent())
                 .findFirst();
     }
 

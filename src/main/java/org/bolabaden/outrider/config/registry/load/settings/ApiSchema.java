@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.CommandSocket;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Api;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.ApiTls;
@@ -18,30 +18,30 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Describes {@code api:}. */
 final class ApiSchema {
     private static final Key<Endpoint> LISTEN = Key.optional(
             "listen",
-            Scalars.ENDPOINT,
+            ScalarSchemas.ENDPOINT,
             Api.DEFAULT.listen(),
             "Where it listens. Use a private address, never a public one.");
-    private static final Key<Path> TOKEN_FILE = FilePaths.key(
+    private static final Key<Path> TOKEN_FILE = FilePathSchemas.key(
             "token_file",
             "File with the token for changes such as drains. Without it, only a user of this machine may make"
                     + " changes, and not through a proxy.");
-    private static final Key<Path> READ_TOKEN_FILE = FilePaths.key(
+    private static final Key<Path> READ_TOKEN_FILE = FilePathSchemas.key(
             "read_token_file",
             "File with the token for reading the page, API and metrics. A browser asks for it as the password."
                     + " Default: reading needs no token.");
     private static final Key<Endpoint> AGENT_CHECK = Key.optional(
             "agent_check",
-            Scalars.ENDPOINT,
+            ScalarSchemas.ENDPOINT,
             "Where to answer the agent-check of HAProxys elsewhere, so that they follow drains. Default: nowhere.");
     private static final Key<List<String>> HOSTS = Key.optional(
             "hosts",
-            new ListSchema<>(Scalars.HOST, 0, "a list of host names"),
+            new ListSchema<>(ScalarSchemas.HOST, 0, "a list of host names"),
             "Additional names allowed in the Host header. IP addresses, node names and names without a dot are"
                     + " always allowed.");
     private static final Key<CommandSocket> SOCKET = Key.optional(
@@ -55,12 +55,12 @@ final class ApiSchema {
 
     private static final Key<Path> CERTIFICATE = Key.required(
             "certificate_file",
-            FilePaths.FORM,
+            FilePathSchemas.FORM,
             "PEM file with the certificate and its chain. Read again when it changes.");
-    private static final Key<Path> KEY = FilePaths.key(
+    private static final Key<Path> KEY = FilePathSchemas.key(
             "key_file",
             "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
-    private static final Key<Path> CLIENT_CA = FilePaths.key(
+    private static final Key<Path> CLIENT_CA = FilePathSchemas.key(
             "client_ca_file",
             "PEM file with the CAs that sign client certificates, for mTLS. Default: none is needed.");
     private static final Key<ApiTls> TLS = Key.optional(
@@ -69,7 +69,7 @@ final class ApiSchema {
                     "a mapping with certificate_file, key_file or client_ca_file",
                     List.of(CERTIFICATE, KEY, CLIENT_CA),
                     fields -> new ApiTls(
-                            new CheckTls.Credentials(
+                            new HealthCheckTlsSettings.Credentials(
                                     fields.value(CERTIFICATE), fields.get(KEY).orElse(fields.value(CERTIFICATE))),
                             fields.get(CLIENT_CA))),
             "TLS for the HTTP interface.");
@@ -90,17 +90,17 @@ final class ApiSchema {
 
     private static ScalarSchema<CommandSocket> socket() {
         return new ScalarSchema<>(
-                FilePaths.WRITTEN.noun(),
-                FilePaths.WRITTEN.expected() + ", or off",
+                FilePathSchemas.WRITTEN.noun(),
+                FilePathSchemas.WRITTEN.expected() + ", or off",
                 Set.of(Scalar.Type.TEXT, Scalar.Type.TRUTH),
                 text -> switch (text) {
                     case "off", "false" -> Optional.of(new CommandSocket.Off());
                     case "on", "true" -> Optional.of(Api.DEFAULT.socket());
-                    default -> FilePaths.WRITTEN.parse(text).map(CommandSocket.At::new);
+                    default -> FilePathSchemas.WRITTEN.parse(text).map(CommandSocket.At::new);
                 },
                 schema -> {
                     ArrayNode any = schema.putArray("anyOf");
-                    any.add(FilePaths.WRITTEN.schema());
+                    any.add(FilePathSchemas.WRITTEN.schema());
                     any.addObject().putArray("enum").add(true).add(false);
                 },
                 ScalarSchema.Repeated.NAMES,

@@ -5,8 +5,8 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 final class CertificatesSchema {
     private static final Key<String> EMAIL = Key.optional(
             "email",
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "a mail address",
                     "one address such as admin@example.org",
                     "[A-Za-z0-9._+=-]{1,64}@[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63}){1,10}"),
@@ -31,16 +31,18 @@ final class CertificatesSchema {
                     CertificatesSchema::url,
                     schema -> schema.put("pattern", "^https://[^@\\s]+$")),
             "The ACME directory of the CA. Default: Let's Encrypt.");
-    private static final Key<Path> CA_FILE = FilePaths.key(
+    private static final Key<Path> CA_FILE = FilePathSchemas.key(
             "ca_file", "PEM file with the CAs that signed the certificate of `directory`. Default: the system's.");
-    private static final Key<Path> IMPORT_DIR = FilePaths.key(
+    private static final Key<Path> IMPORT_DIR = FilePathSchemas.key(
             "import_dir",
             "A directory on this node that lego, certbot or you fill with certificates and keys. All nodes get them.");
 
     private static final Key<String> KEY_ID = Key.required(
-            "key_id", Scalars.matching("a key ID", "one word", "[!-~]{1,512}"), "The key ID that the CA gave you.");
-    private static final Key<Path> KEY_FILE =
-            Key.required("key_file", FilePaths.FORM, "File with the HMAC key that the CA gave you, in base64url.");
+            "key_id",
+            ScalarSchemas.matching("a key ID", "one word", "[!-~]{1,512}"),
+            "The key ID that the CA gave you.");
+    private static final Key<Path> KEY_FILE = Key.required(
+            "key_file", FilePathSchemas.FORM, "File with the HMAC key that the CA gave you, in base64url.");
     private static final Key<CertificateSettings.ExternalAccount> EXTERNAL_ACCOUNT = Key.optional(
             "external_account",
             MappingSchema.of(

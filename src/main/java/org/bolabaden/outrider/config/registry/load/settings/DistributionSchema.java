@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings.Method;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -17,43 +17,47 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 public final class DistributionSchema {
     private static final Key<Method> METHOD = Key.required(
             "method",
-            Scalars.word("a method", Method.class),
+            ScalarSchemas.word("a method", Method.class),
             "How services.yaml gets to this node: Outrider takes it from its peers or pulls it with git, or rsync, Syncthing or something else"
                     + " writes it.");
     private static final Key<String> REPO = Key.optional(
             "repo",
             // The value is not shown in errors, because users put tokens into such URLs. Git would take a leading
             // hyphen for an option.
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "a repository",
                     "a URL or path without spaces that does not begin with a hyphen",
                     "[^\\s-][^\\s]{0,1023}"),
             "The repository, without a password. This and all keys below are for git.");
     private static final Key<String> BRANCH = Key.optional(
             "branch",
-            Scalars.matching("a branch", "letters, digits and any of . _ / -", "[A-Za-z0-9_][A-Za-z0-9._/-]{0,254}"),
+            ScalarSchemas.matching(
+                    "a branch", "letters, digits and any of . _ / -", "[A-Za-z0-9_][A-Za-z0-9._/-]{0,254}"),
             "main",
             "The branch to follow.");
     private static final Key<String> PATH = Key.optional(
             "path",
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "a directory of the repository",
                     "a relative path without ..",
                     "(?!/)(?!(.*/)?\\.\\.(/|$))[A-Za-z0-9._/@+-]{1,1024}"),
             "The directory in the repository that has services.yaml. Default: its root.");
     private static final Key<Duration> INTERVAL = Key.optional(
-            "interval", Scalars.duration("1s", "1d"), Duration.ofSeconds(30), "How often to look for a new commit.");
+            "interval",
+            ScalarSchemas.duration("1s", "1d"),
+            Duration.ofSeconds(30),
+            "How often to look for a new commit.");
     private static final Key<Duration> TIMEOUT = Key.optional(
-            "timeout", Scalars.duration("1s", "10m"), Duration.ofSeconds(30), "How long a git command may take.");
+            "timeout", ScalarSchemas.duration("1s", "10m"), Duration.ofSeconds(30), "How long a git command may take.");
     private static final Key<Path> KEY_FILE =
-            FilePaths.key("key_file", "The private key for ssh, without a passphrase.");
-    private static final Key<Path> KNOWN_HOSTS_FILE = FilePaths.key(
+            FilePathSchemas.key("key_file", "The private key for ssh, without a passphrase.");
+    private static final Key<Path> KNOWN_HOSTS_FILE = FilePathSchemas.key(
             "known_hosts_file",
             "The host keys to accept over ssh. Default: the first one seen is kept, and another one is refused"
                     + " afterwards.");
     private static final Key<Path> TOKEN_FILE =
-            FilePaths.key("token_file", "File with the token or password for https in its first line.");
-    private static final Key<Path> ALLOWED_SIGNERS_FILE = FilePaths.key(
+            FilePathSchemas.key("token_file", "File with the token or password for https in its first line.");
+    private static final Key<Path> ALLOWED_SIGNERS_FILE = FilePathSchemas.key(
             "allowed_signers_file",
             "Accept only commits with a good ssh signature by one of these. The file is as ssh-keygen(1) describes"
                     + " under ALLOWED SIGNERS.");

@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.load.common.PathUrls;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
@@ -33,16 +33,17 @@ final class DnsAddressSchema {
             "The addresses: one IPv4, one IPv6, or both.");
     private static final Key<String> INTERFACE = Key.optional(
             "interface",
-            Scalars.matching("the name of an interface", "1 to 15 characters such as eth0", "[A-Za-z0-9._@-]{1,15}"),
+            ScalarSchemas.matching(
+                    "the name of an interface", "1 to 15 characters such as eth0", "[A-Za-z0-9._@-]{1,15}"),
             "The network interface to read the address from.");
     private static final Key<Boolean> PRIVATE =
-            Scalars.flag("private", false, "Also accept a private address from the interface.");
+            ScalarSchemas.flag("private", false, "Also accept a private address from the interface.");
     private static final Key<List<URI>> ECHO = Key.optional(
             "echo",
-            new ListSchema<>(PathUrls.of("an echo service"), 1, "a list of URLs"),
+            new ListSchema<>(UrlSchemas.of("an echo service"), 1, "a list of URLs"),
             "URLs that answer with your address and nothing else. For IPv6 name some that are reached by IPv6 only.");
     private static final Key<Integer> AGREE = Key.optional(
-            "agree", Scalars.wholeNumber("a number of services", 1, 16), 2, "How many of them must agree.");
+            "agree", ScalarSchemas.wholeNumber("a number of services", 1, 16), 2, "How many of them must agree.");
 
     static final Schema<AddressSource> FORM = new EitherSchema<>(
             LITERAL.map(address -> new AddressSource.Static(List.of(address))),

@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.PathUrls;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.AddressSource;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
@@ -39,12 +39,12 @@ final class DnsSchema {
 
     private static final Key<String> PROVIDER = Key.required(
             "provider",
-            Scalars.word("a provider", List.of(CLOUDFLARE, RFC2136), word -> word),
+            ScalarSchemas.word("a provider", List.of(CLOUDFLARE, RFC2136), word -> word),
             "Where the zone is: Cloudflare, or a name server that takes dynamic updates (RFC 2136).");
     private static final Key<List<Located<String>>> NAMES = Key.required(
             "names",
             new ListSchema<>(
-                    Scalars.matching(
+                    ScalarSchemas.matching(
                                     "the name of a record",
                                     "a full name such as www.example.org or \"*.example.org\"",
                                     "(\\*\\.)?" + LABELS)
@@ -56,37 +56,37 @@ final class DnsSchema {
             "The DNS names that point to this node.");
     private static final Key<String> ZONE = Key.optional(
             "zone",
-            Scalars.matching("the name of a zone", "a name such as example.org", LABELS)
+            ScalarSchemas.matching("the name of a zone", "a name such as example.org", LABELS)
                     .map(name -> name.toLowerCase(Locale.ROOT)),
             "The zone. Needed for rfc2136. Default for cloudflare: CF_ZONE_ID, or found by the names.");
     private static final Key<List<RecordType>> TYPES = Key.optional(
             "types",
             new ListSchema<>(
-                    Scalars.word("a type", List.of(RecordType.values()), RecordType::name), 1, "a list of types"),
+                    ScalarSchemas.word("a type", List.of(RecordType.values()), RecordType::name), 1, "a list of types"),
             "The records to keep: A, AAAA. Default: the types of the static addresses, else A.");
     private static final Key<Duration> TTL = Key.optional(
             "ttl",
-            Scalars.duration("30s", "1d").onlyIf(ttl -> ttl.toMillisPart() == 0),
+            ScalarSchemas.duration("30s", "1d").onlyIf(ttl -> ttl.toMillisPart() == 0),
             Duration.ofMinutes(1),
             "How long resolvers may keep an answer.");
     private static final Key<Boolean> PROXIED =
-            Scalars.flag("proxied", false, "Have clients come through Cloudflare's proxy.");
+            ScalarSchemas.flag("proxied", false, "Have clients come through Cloudflare's proxy.");
     private static final Key<AddressSource> ADDRESS =
             Key.required("address", DnsAddressSchema.FORM, "This node's public address, or where to find it.");
-    private static final Key<Boolean> ADOPT = Scalars.flag(
+    private static final Key<Boolean> ADOPT = ScalarSchemas.flag(
             "adopt",
             false,
             "Take over a record without Outrider's tag that has this node's address already. It keeps its TTL, proxy and comment.");
     private static final Key<Duration> INTERVAL = Key.optional(
-            "interval", Scalars.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
+            "interval", ScalarSchemas.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
 
-    private static final Key<Boolean> ON_DRAIN = Scalars.flag("drain", true, "While this node is drained.");
+    private static final Key<Boolean> ON_DRAIN = ScalarSchemas.flag("drain", true, "While this node is drained.");
     private static final Key<URI> CHECK = Key.optional(
             "check",
-            PathUrls.of("a check of the proxies"),
+            UrlSchemas.of("a check of the proxies"),
             "The URL to ask on this host, every 5 s. Default: none, and a proxy is dead when `outrider status` says so.");
     private static final Key<String> HOST =
-            Key.optional("host", Scalars.HOST, "The host name to ask for there. Default: the URL's.");
+            Key.optional("host", ScalarSchemas.HOST, "The host name to ask for there. Default: the URL's.");
     private static final Key<StatusRanges> STATUS = Key.optional(
             "status",
             ScalarSchema.text(
@@ -96,7 +96,10 @@ final class DnsSchema {
                     schema -> schema.put("pattern", "^[0-9]{3}(-[0-9]{3})?(,[0-9]{3}(-[0-9]{3})?)*$")),
             "The status codes that are good, in quotes. Default: any answer.");
     private static final Key<Duration> AFTER = Key.optional(
-            "after", Scalars.duration("1s", "1h"), Duration.ofSeconds(30), "How long the proxy must be unhealthy.");
+            "after",
+            ScalarSchemas.duration("1s", "1h"),
+            Duration.ofSeconds(30),
+            "How long the proxy must be unhealthy.");
     private static final Key<EdgeCheck> EDGE = Key.optional(
             "unhealthy_edge",
             MappingSchema.checked(
@@ -110,23 +113,23 @@ final class DnsSchema {
                     fields -> new Withdrawal(fields.value(ON_DRAIN), fields.get(EDGE), Optional.empty())),
             "When to remove this node's records. The last one of a name always stays.");
     private static final Key<Duration> DEAD_AFTER = Key.required(
-            "after", Scalars.duration("1m", "7d"), "How long a majority of the nodes must have seen it dead.");
+            "after", ScalarSchemas.duration("1m", "7d"), "How long a majority of the nodes must have seen it dead.");
     private static final Key<Duration> DEAD_PEERS = Key.optional(
             "withdraw_dead_peers",
             MappingSchema.of("a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),
             "Remove the records of a dead node. Default: never; the installer writes `{after: 1m}`.");
 
     private static final Key<Endpoint> SERVER =
-            Key.optional("server", Scalars.ENDPOINT, "The primary name server of the zone, for rfc2136.");
-    private static final Key<Path> KEY_FILE = FilePaths.key(
+            Key.optional("server", ScalarSchemas.ENDPOINT, "The primary name server of the zone, for rfc2136.");
+    private static final Key<Path> KEY_FILE = FilePathSchemas.key(
             "key_file",
             "File with the TSIG key, as tsig-keygen writes it, or as [ALGORITHM:]NAME:SECRET, for rfc2136.");
     private static final Key<URI> API_URL = Key.optional(
             "api_url",
-            PathUrls.of("an API"),
+            UrlSchemas.of("an API"),
             URI.create("https://api.cloudflare.com/client/v4"),
             "The URL of Cloudflare's API.");
-    private static final Key<Path> TOKEN_FILE = FilePaths.key(
+    private static final Key<Path> TOKEN_FILE = FilePathSchemas.key(
             "token_file",
             "File with Cloudflare's API token in its first line. Default: CF_API_TOKEN of the environment, or of"
                     + " secrets.env.");

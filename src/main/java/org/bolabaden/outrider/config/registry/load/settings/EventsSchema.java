@@ -2,8 +2,8 @@ package org.bolabaden.outrider.config.registry.load.settings;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Events;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -12,13 +12,13 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 /** Describes {@code events:}. */
 final class EventsSchema {
 
-    private static final Key<Path> FILE = FilePaths.key("file", "The file. Its directory must exist.");
+    private static final Key<Path> FILE = FilePathSchemas.key("file", "The file. Its directory must exist.");
     private static final Key<Long> MAX_SIZE = Key.optional(
-                    "max_size", Scalars.size("100kB", "100GB"), "The size at which the file is rotated.")
+                    "max_size", ScalarSchemas.size("100kB", "100GB"), "The size at which the file is rotated.")
             .byDefault(Events.DEFAULT.maxSize(), "10MB");
     private static final Key<Integer> KEEP = Key.optional(
             "keep",
-            Scalars.wholeNumber("a number of files", 0, 100),
+            ScalarSchemas.wholeNumber("a number of files", 0, 100),
             Events.DEFAULT.keep(),
             "How many older files are kept, as FILE.1 (the newest), FILE.2 and so on.");
 

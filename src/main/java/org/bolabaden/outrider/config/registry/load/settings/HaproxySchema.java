@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.services.AccessSchema;
 import org.bolabaden.outrider.config.registry.load.services.SiteSchema;
 import org.bolabaden.outrider.config.registry.settings.HaproxyAddress;
@@ -32,7 +32,7 @@ public final class HaproxySchema {
                     isPath(socket.value())
                             ? where.file().resolve(Path.of(socket.value())).toString()
                             : socket.value()));
-    private static final ScalarSchema<String> BIND_FORM = Scalars.matching(
+    private static final ScalarSchema<String> BIND_FORM = ScalarSchemas.matching(
                     "a bind",
                     "an address to bind such as :80, 10.8.0.1:80 or [::]:80",
                     "(ipv[46]@|tcp[46]?@)?(\\*|::|\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253})?:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5])")
@@ -44,7 +44,7 @@ public final class HaproxySchema {
             "follow",
             SOCKET_FORM,
             "HAProxy's runtime socket, in place of socket. Each backend of that HAProxy becomes a service, as with run --haproxy.");
-    private static final Key<Boolean> OBSERVE = Scalars.flag(
+    private static final Key<Boolean> OBSERVE = ScalarSchemas.flag(
             "observe", false, "Change nothing in HAProxy, and say what would be changed, as with run --observe.");
     private static final Key<String> MASTER_SOCKET =
             Key.optional("master_socket", SOCKET_FORM, "The socket of HAProxy's master process (haproxy -W -S).");
@@ -55,11 +55,11 @@ public final class HaproxySchema {
             "Where builtin:haproxy-http binds HTTP. A port alone is bound for IPv4 and IPv6.");
     private static final Key<String> HTTPS_BIND =
             Key.optional("https_bind", BIND_FORM, Haproxy.NONE.httpsBind(), "Where builtin:haproxy-http binds HTTPS.");
-    private static final Key<Path> CERTIFICATE =
-            Key.optional("certificate", FilePaths.PLAIN_FORM, "The certificate for HTTPS, or a directory of them.");
+    private static final Key<Path> CERTIFICATE = Key.optional(
+            "certificate", FilePathSchemas.PLAIN_FORM, "The certificate for HTTPS, or a directory of them.");
     private static final Key<List<String>> TCP_BIND = Key.optional(
             "tcp_bind",
-            new OneOrListSchema<>(Scalars.matching(
+            new OneOrListSchema<>(ScalarSchemas.matching(
                             "an address to bind",
                             "an IP address such as 10.8.0.1 or [::], or * for all of IPv4",
                             "\\*|\\[[0-9A-Fa-f:.]{2,45}\\]|[0-9]{1,3}(\\.[0-9]{1,3}){3}")
@@ -68,11 +68,11 @@ public final class HaproxySchema {
                     + " IPv4 and IPv6.");
     private static final Key<Path> PROGRAM = Key.optional(
             "program",
-            FilePaths.PLAIN_FORM,
+            FilePathSchemas.PLAIN_FORM,
             "The haproxy executable that validates configuration files. Default: on the PATH, or /usr/sbin/haproxy.");
     private static final Key<String> LOG = Key.optional(
             "log",
-            Scalars.matching(
+            ScalarSchemas.matching(
                     "a place for a log",
                     "stdout, stderr, the path of a UNIX socket such as /dev/log, or address:port of a syslog server",
                     "stdout|stderr|/[A-Za-z0-9/._+@:,=-]{1,1023}|(\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253}):[1-9][0-9]{0,4}"),
@@ -80,7 +80,7 @@ public final class HaproxySchema {
                     + " and defaults sections say.");
     private static final Key<Path> CONFIG = Key.optional(
             "config",
-            FilePaths.PLAIN_FORM,
+            FilePathSchemas.PLAIN_FORM,
             "The haproxy.cfg that HAProxy runs with, or its directory. Needed to add servers and to copy its health"
                     + " checks if HAProxy"
                     + " runs in another container.");
@@ -139,7 +139,7 @@ public final class HaproxySchema {
             return false;
         }
         return isPath(text)
-                ? FilePaths.WRITTEN.parse(text).isPresent()
-                : Scalars.ENDPOINT.parse(text).isPresent();
+                ? FilePathSchemas.WRITTEN.parse(text).isPresent()
+                : ScalarSchemas.ENDPOINT.parse(text).isPresent();
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.HealthChecks;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -34,12 +34,12 @@ final class HealthChecksSchema {
             "The timeout for the whole check, including the DNS lookup.");
     private static final Key<Integer> FAILURES = Key.optional(
             "consecutive_failures",
-            Scalars.wholeNumber("a number of checks", 1, 100),
+            ScalarSchemas.wholeNumber("a number of checks", 1, 100),
             STANDARD.consecutiveFailures(),
             "Failed checks in a row that take a backend out.");
     private static final Key<Integer> RECOVERY = Key.optional(
             "recovery",
-            Scalars.wholeNumber("a number of checks", 1, 100),
+            ScalarSchemas.wholeNumber("a number of checks", 1, 100),
             STANDARD.recovery(),
             "Passed checks in a row that bring it back.");
     private static final Key<Duration> FAST_INTERVAL = Key.optional(
@@ -67,12 +67,12 @@ final class HealthChecksSchema {
             .byDefault(STANDARD.jitter(), "20%");
     private static final Key<Integer> MAX_CONCURRENT = Key.optional(
             "max_concurrent",
-            Scalars.wholeNumber("a number of checks", 1, 65_536),
+            ScalarSchemas.wholeNumber("a number of checks", 1, 65_536),
             STANDARD.maxConcurrent(),
             "The maximum of concurrent health checks. Further ones wait, and do not fail. A low limit of open files lowers it.");
     private static final Key<Boolean> PASSIVE = Key.optional(
                     "passive",
-                    Scalars.onOrOff(true, false),
+                    ScalarSchemas.onOrOff(true, false),
                     "Passive health checks and outlier detection: check a backend at once when HAProxy counts errors, and eject a backend that fails requests while another copy does not.")
             .byDefault(STANDARD.passive(), "on");
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.HealthRules;
 import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
 import org.bolabaden.outrider.config.registry.settings.HealthRules.IsolationGuard;
@@ -21,22 +21,23 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Describes the keys of {@code health_checks:} that judge one backend. */
 final class HealthRulesSchema {
     private static final int MAX_WITNESSES = 16;
-    private static final ScalarSchema<Integer> PENALTY = Scalars.wholeNumber("a penalty", 1, 100_000);
+    private static final ScalarSchema<Integer> PENALTY = ScalarSchemas.wholeNumber("a penalty", 1, 100_000);
 
     private static final Key<Optional<Duration>> SLOW_INTERVAL = Key.optional(
                     "slow_interval",
-                    Scalars.<Optional<Duration>>orOff(CheckSchema.INTERVAL_FORM.map(Optional::of), Optional.empty()),
+                    ScalarSchemas.<Optional<Duration>>orOff(
+                            CheckSchema.INTERVAL_FORM.map(Optional::of), Optional.empty()),
                     "The interval for backends that have been down for slow_after.")
             .byDefault(Optional.of(SlowPace.DEFAULT.interval()), DurationText.of(SlowPace.DEFAULT.interval()));
     private static final Key<Duration> SLOW_AFTER = Key.optional(
             "slow_after",
-            Scalars.duration("0s", "30d"),
+            ScalarSchemas.duration("0s", "30d"),
             SlowPace.DEFAULT.after(),
             "How long a backend has to be down for slow_interval.");
 
     private static final Key<Duration> HALF_LIFE = Key.optional(
             "half_life",
-            Scalars.duration("1s", "1h"),
+            ScalarSchemas.duration("1s", "1h"),
             FlapDamping.DEFAULT.halfLife(),
             "The time in which the penalty halves.");
     private static final Key<Integer> SUPPRESS = Key.optional(
@@ -57,7 +58,7 @@ final class HealthRulesSchema {
     private static final Key<Optional<FlapDamping>> FLAP = Key.optional(
                     "flap",
                     new EitherSchema<>(
-                            Scalars.<Optional<FlapDamping>>onOrOff(HealthRules.DEFAULT.flap(), Optional.empty()),
+                            ScalarSchemas.<Optional<FlapDamping>>onOrOff(HealthRules.DEFAULT.flap(), Optional.empty()),
                             MappingSchema.checked(
                                     "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
                                     List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),
@@ -67,12 +68,12 @@ final class HealthRulesSchema {
 
     private static final Key<List<Endpoint>> WITNESSES = Key.optional(
             "witnesses",
-            new ListSchema<>(Scalars.ENDPOINT, 0, "a list of at most " + MAX_WITNESSES + " addresses"),
+            new ListSchema<>(ScalarSchemas.ENDPOINT, 0, "a list of at most " + MAX_WITNESSES + " addresses"),
             "More hosts to probe for a network partition, as host:port. A refused connection counts as reachable.");
     private static final Key<Optional<IsolationGuard>> ISOLATION = Key.optional(
                     "isolation",
                     new EitherSchema<>(
-                            Scalars.<Optional<IsolationGuard>>onOrOff(
+                            ScalarSchemas.<Optional<IsolationGuard>>onOrOff(
                                     HealthRules.DEFAULT.isolation(), Optional.empty()),
                             MappingSchema.of(
                                     "a mapping such as {witnesses: [\"10.8.0.1:22\"]}",

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.Receiver;
 import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
 import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 /** Describes {@code notify:}, the list of the receivers of notifications. */
 final class NotifySchema {
     static final Schema<List<ServiceName>> SERVICE_NAMES = new ListSchema<>(
-            Scalars.matching(
+            ScalarSchemas.matching(
                             "the name of a service",
                             "letters, digits, '.', '-' and '_'",
                             "[A-Za-z0-9][A-Za-z0-9._-]{0,252}")
@@ -40,18 +40,19 @@ final class NotifySchema {
 
     private static final Key<String> NAME = Key.optional(
             "name",
-            Scalars.matching("a receiver's name", "1 to 64 letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,64}"),
+            ScalarSchemas.matching(
+                    "a receiver's name", "1 to 64 letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,64}"),
             "Its name in metrics, events and 'outrider notify'. Default: its kind.");
     private static final Key<Target> WEBHOOK =
-            Key.optional("webhook", TargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
+            Key.optional("webhook", NotifyTargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
     private static final Key<Target> ALERTMANAGER =
             key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Here repeat_after is 1m and most_per_hour 1000.");
     private static final List<Key<Target>> TARGETS = List.of(
             WEBHOOK,
-            Key.optional("ntfy", TargetSchemas.NTFY, "A topic of ntfy."),
-            Key.optional("discord", TargetSchemas.DISCORD, "A Discord channel, by its webhook."),
-            Key.optional("slack", TargetSchemas.SLACK, "A Slack channel, by its incoming webhook."),
-            Key.optional("email", TargetSchemas.EMAIL, "Mail over SMTP."),
+            Key.optional("ntfy", NotifyTargetSchemas.NTFY, "A topic of ntfy."),
+            Key.optional("discord", NotifyTargetSchemas.DISCORD, "A Discord channel, by its webhook."),
+            Key.optional("slack", NotifyTargetSchemas.SLACK, "A Slack channel, by its incoming webhook."),
+            Key.optional("email", NotifyTargetSchemas.EMAIL, "Mail over SMTP."),
             key(Receiver.Messenger.TELEGRAM, "A Telegram chat, by a bot. Needs no url."),
             key(Receiver.Messenger.GOTIFY, "A Gotify server."),
             key(Receiver.Messenger.MATTERMOST, "A Mattermost channel, by its incoming webhook."),
@@ -59,14 +60,16 @@ final class NotifySchema {
             key(Receiver.Messenger.MATRIX, "A Matrix room, by its homeserver."),
             key(Receiver.Messenger.TEAMS, "A Teams channel, by a workflow's webhook."),
             ALERTMANAGER);
-    private static final Key<Path> CA = FilePaths.key("ca", "PEM file with the CAs to trust. Default: the system's.");
+    private static final Key<Path> CA =
+            FilePathSchemas.key("ca", "PEM file with the CAs to trust. Default: the system's.");
     private static final Key<Level> MIN_LEVEL = Key.optional(
-                    "min_level", Scalars.word("a level", Level.class), "The lowest level of events to report.")
+                    "min_level", ScalarSchemas.word("a level", Level.class), "The lowest level of events to report.")
             .byDefault(Selection.DEFAULT.minLevel(), "warn");
     private static final Key<List<String>> EVENTS = Key.optional(
             "events",
             new ListSchema<>(
-                    Scalars.matching("the name of an event", "a name such as backend_down", "[a-z][a-z0-9_]{0,63}")
+                    ScalarSchemas.matching(
+                                    "the name of an event", "a name such as backend_down", "[a-z][a-z0-9_]{0,63}")
                             .then(NotifySchema::event),
                     1,
                     "a list of events' names"),
@@ -75,21 +78,21 @@ final class NotifySchema {
             "services", SERVICE_NAMES, "Report these services only. Default: all, plus events without a service.");
     private static final Key<Duration> ALERT_AFTER = Key.optional(
             "alert_after",
-            Scalars.duration("0s", "1h"),
+            ScalarSchemas.duration("0s", "1h"),
             "How long a problem must last before it is reported. Default: 2m, and 0s for a webhook or Alertmanager.");
     private static final Key<Duration> GROUP_FOR = Key.optional(
             "group_for",
-            Scalars.duration("0s", "1h"),
+            ScalarSchemas.duration("0s", "1h"),
             Pace.DEFAULT.groupFor(),
             "How long to wait to group alerts into one message.");
     private static final Key<Duration> REPEAT_AFTER = Key.optional(
             "repeat_after",
-            Scalars.orOff(Scalars.duration("1m", "30d"), Duration.ZERO),
+            ScalarSchemas.orOff(ScalarSchemas.duration("1m", "30d"), Duration.ZERO),
             Pace.DEFAULT.repeatAfter(),
             "How often to repeat unresolved alerts, or off.");
     private static final Key<Integer> MOST_PER_HOUR = Key.optional(
             "most_per_hour",
-            Scalars.wholeNumber("a number of messages", 1, 1_000),
+            ScalarSchemas.wholeNumber("a number of messages", 1, 1_000),
             Pace.DEFAULT.mostPerHour(),
             "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
                     + " that is down are exempt.");
@@ -119,7 +122,7 @@ final class NotifySchema {
     private NotifySchema() {}
 
     private static Key<Target> key(Receiver.Messenger service, String what) {
-        return Key.optional(service.word(), TargetSchemas.of(service), what);
+        return Key.optional(service.word(), NotifyTargetSchemas.of(service), what);
     }
 
     private static Pace usualPace(Fields fields) {

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.PathUrls;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp.Signal;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -19,16 +19,16 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 final class OtlpSchema {
     private static final Key<URI> ENDPOINT = Key.required(
             "endpoint",
-            PathUrls.of("a collector"),
+            UrlSchemas.of("a collector"),
             "The collector's URL, such as http://127.0.0.1:4318; it may have a path.");
     private static final Key<List<Signal>> SIGNALS = Key.optional(
             "signals",
-            new ListSchema<>(Scalars.word("a signal", Signal.class), 1, "a list of signals"),
+            new ListSchema<>(ScalarSchemas.word("a signal", Signal.class), 1, "a list of signals"),
             "What to send: metrics, traces, logs. Default: all.");
-    private static final Key<Duration> INTERVAL =
-            Key.optional("interval", Scalars.duration("1s", "1h"), Otlp.NONE.interval(), "How often metrics are sent.");
+    private static final Key<Duration> INTERVAL = Key.optional(
+            "interval", ScalarSchemas.duration("1s", "1h"), Otlp.NONE.interval(), "How often metrics are sent.");
     private static final Key<Path> HEADERS =
-            FilePaths.key("headers_file", "File with one header a line, such as \"Authorization: Bearer …\".");
+            FilePathSchemas.key("headers_file", "File with one header a line, such as \"Authorization: Bearer …\".");
 
     static final Schema<Otlp> FORM = MappingSchema.of(
             "a mapping such as {endpoint: \"http://127.0.0.1:4318\"}",

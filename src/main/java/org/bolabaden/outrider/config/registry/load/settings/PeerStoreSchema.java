@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.PathUrls;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -35,35 +35,37 @@ public final class PeerStoreSchema {
             Optional.empty(),
             "/outrider/");
 
-    private static final ScalarSchema<String> PREFIX_FORM = Scalars.matching(
+    private static final ScalarSchema<String> PREFIX_FORM = ScalarSchemas.matching(
             "the beginning of the keys",
             "1 to 64 of letters, digits and any of / : . _ - { }",
             "[A-Za-z0-9/:._{}-]{1,64}");
 
     private static final Key<ServiceName> SERVICE = Key.optional(
             "service",
-            Scalars.matching(
+            ScalarSchemas.matching(
                             "a service", "the name of a service that has a primary", "[A-Za-z0-9][A-Za-z0-9._-]{0,252}")
                     .map(ServiceName::new),
             "The service in services.yaml whose primary is used. Default: the only one that has a primary.");
     private static final Key<Endpoint> ADDRESS =
-            Key.optional("address", Scalars.ENDPOINT, "A Redis (host:port), instead of a service.");
+            Key.optional("address", ScalarSchemas.ENDPOINT, "A Redis (host:port), instead of a service.");
     private static final Key<List<URI>> ENDPOINTS = Key.optional(
             "endpoints",
-            new ListSchema<>(PathUrls.of("a member"), 1, "a list of URLs"),
+            new ListSchema<>(UrlSchemas.of("a member"), 1, "a list of URLs"),
             "The URLs of etcd's members. Default: http://127.0.0.1:2379.");
     private static final Key<String> USER = Key.optional(
             "user",
-            Scalars.matching("a user's name", "1 to 128 characters without spaces", "\\S{1,128}"),
+            ScalarSchemas.matching("a user's name", "1 to 128 characters without spaces", "\\S{1,128}"),
             "The user to log in as.");
     private static final Key<Path> PASSWORD =
-            FilePaths.key("password_file", "File with the password in its first line.");
+            FilePathSchemas.key("password_file", "File with the password in its first line.");
     private static final Key<Path> CA =
-            FilePaths.key("ca_file", "PEM file with the CAs to trust. Setting it enables TLS to Redis.");
-    private static final Key<Path> CERTIFICATE = FilePaths.key("certificate", "PEM file with the client certificate.");
+            FilePathSchemas.key("ca_file", "PEM file with the CAs to trust. Setting it enables TLS to Redis.");
+    private static final Key<Path> CERTIFICATE =
+            FilePathSchemas.key("certificate", "PEM file with the client certificate.");
     private static final Key<Path> KEY =
-            FilePaths.key("key", "PEM file with its private key. Default: the certificate's file.");
-    private static final Key<Boolean> TLS = Scalars.flag("tls", false, "Use TLS even without ca_file or certificate.");
+            FilePathSchemas.key("key", "PEM file with its private key. Default: the certificate's file.");
+    private static final Key<Boolean> TLS =
+            ScalarSchemas.flag("tls", false, "Use TLS even without ca_file or certificate.");
     private static final Key<String> REDIS_PREFIX =
             Key.optional("prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "The prefix of all keys and of the channel.");
     private static final Key<String> ETCD_PREFIX =

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema;
 import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peer;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 
 /** Describes {@code peers:}. */
 final class PeersSchema {
-    private static final Key<String> NODE = Key.required("node", Scalars.HOST, "The name of the other node.");
+    private static final Key<String> NODE = Key.required("node", ScalarSchemas.HOST, "The name of the other node.");
     private static final Key<URI> URL = Key.required("url", BackendSchema.URL_FORM, "The URL of its HTTP interface.");
     private static final Key<List<Peer>> LIST = Key.optional(
             "list",
@@ -43,31 +43,31 @@ final class PeersSchema {
             "The other nodes and their URLs. Default: the other nodes in services.yaml, at port 9180.");
     private static final Key<Via> VIA = Key.optional(
                     "via",
-                    Scalars.word("a carrier", Via.class),
+                    ScalarSchemas.word("a carrier", Via.class),
                     "How the nodes tell each other what is drained and down: directly, or through a Redis or etcd that"
                             + " you have.")
             .byDefault(Via.HTTP, "http");
     private static final Key<Integer> OBSERVERS = Key.optional(
             "observers",
-            Scalars.wholeNumber("a number of nodes", 1, 100),
+            ScalarSchemas.wholeNumber("a number of nodes", 1, 100),
             Peers.DEFAULT.observers(),
             "With redis or etcd: how many nodes check each backend at its interval. The other nodes check it"
                     + " less often.");
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval",
-            Scalars.duration("500ms", "1m"),
+            ScalarSchemas.duration("500ms", "1m"),
             Peers.DEFAULT.interval(),
             "How often each node asks the others. A drain reaches them within this time.");
-    private static final Key<Path> TOKEN = FilePaths.key(
+    private static final Key<Path> TOKEN = FilePathSchemas.key(
             "token_file",
             "File with a token that is the same on all nodes. Without it, every client that reaches the port is"
                     + " trusted.");
-    private static final Key<Path> CA = FilePaths.key(
+    private static final Key<Path> CA = FilePathSchemas.key(
             "ca_file", "PEM file with the CAs to trust for nodes reached by https. Default: the system's.");
-    private static final Key<Path> CERTIFICATE = FilePaths.key(
+    private static final Key<Path> CERTIFICATE = FilePathSchemas.key(
             "certificate_file",
             "PEM file with the certificate to show to other nodes, and its chain. Default: that of api.tls.");
-    private static final Key<Path> KEY = FilePaths.key(
+    private static final Key<Path> KEY = FilePathSchemas.key(
             "key_file",
             "PEM file with the private key (PKCS#8 or PKCS#1, not encrypted). Default: the certificate's file.");
 

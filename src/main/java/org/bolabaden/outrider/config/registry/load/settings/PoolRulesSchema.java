@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.load.settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.settings.PoolRules.LatencyWeights;
 import org.bolabaden.outrider.config.registry.values.Percent;
@@ -16,17 +16,17 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 final class PoolRulesSchema {
     private static final Key<Duration> SLOW_START = Key.optional(
             "slow_start",
-            Scalars.duration("1s", "1h"),
+            ScalarSchemas.duration("1s", "1h"),
             "The time in which a backend that recovers gets from 10 % to its whole weight. Default: off.");
     private static final Key<Percent> FLOOR = Key.optional(
             "floor",
-            Scalars.PERCENT,
+            ScalarSchemas.PERCENT,
             LatencyWeights.DEFAULT.floor(),
             "The smallest share of its weight that a slow backend keeps.");
     private static final Key<Optional<LatencyWeights>> LATENCY_WEIGHTS = Key.optional(
                     "latency_weights",
                     new EitherSchema<>(
-                            Scalars.<Optional<LatencyWeights>>onOrOff(
+                            ScalarSchemas.<Optional<LatencyWeights>>onOrOff(
                                     Optional.of(LatencyWeights.DEFAULT), Optional.empty()),
                             MappingSchema.of(
                                     "a mapping such as {floor: 25%}",
@@ -35,12 +35,12 @@ final class PoolRulesSchema {
             .byDefault(Optional.of(LatencyWeights.DEFAULT), "on");
     private static final Key<Boolean> LOCAL_FIRST = Key.optional(
                     "local_first",
-                    Scalars.onOrOff(true, false),
+                    ScalarSchemas.onOrOff(true, false),
                     "Prefer a backend on this node while it keeps up. Containers with Traefik's labels do that even with off.")
             .byDefault(true, "on");
     private static final Key<Percent> PANIC = Key.optional(
             "panic",
-            Scalars.PERCENT,
+            ScalarSchemas.PERCENT,
             "If less than this share of a service's backends is up, all backends get traffic. Default: off.");
 
     static final List<Key<?>> KEYS = List.of(SLOW_START, LATENCY_WEIGHTS, LOCAL_FIRST, PANIC);

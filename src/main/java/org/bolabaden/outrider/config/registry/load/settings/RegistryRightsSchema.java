@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
@@ -19,11 +19,11 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 final class RegistryRightsSchema {
     private static final Set<String> ANSWERS = Set.of("yes", "no", "true", "false", "on", "off");
     private static final Key<Boolean> RUN_COMMANDS =
-            Scalars.flag("run_commands", false, "Run commands as checks (type: exec).");
+            ScalarSchemas.flag("run_commands", false, "Run commands as checks (type: exec).");
     private static final Key<List<Path>> READ_FILES_IN = Key.optional(
             "read_files_in",
             new ListSchema<>(
-                    FilePaths.resolved(FilePaths.WRITTEN
+                    FilePathSchemas.resolved(FilePathSchemas.WRITTEN
                             .onlyIf(path -> !ANSWERS.contains(path.toString()))
                             .hinting(text -> ANSWERS.contains(text)
                                     ? "write a directory, or leave the key out: then it may read none"
@@ -31,9 +31,9 @@ final class RegistryRightsSchema {
                     0,
                     "a directory or a list of them, such as /etc/bolabaden/secrets/registry"),
             "The directories from which services.yaml may name passwords, keys and certificates. Default: none.");
-    private static final Key<Boolean> USE_LOOPBACK =
-            Scalars.flag("use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
-    private static final ScalarSchema<RegistryRights> IN_A_WORD = Scalars.word(
+    private static final Key<Boolean> USE_LOOPBACK = ScalarSchemas.flag(
+            "use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
+    private static final ScalarSchema<RegistryRights> IN_A_WORD = ScalarSchemas.word(
             "what services.yaml may do",
             List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
             rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");

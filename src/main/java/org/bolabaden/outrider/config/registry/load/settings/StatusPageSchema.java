@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.config.registry.load.settings;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.Key;
@@ -12,10 +12,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Describes {@code status_page:}. */
 final class StatusPageSchema {
     private static final Key<Endpoint> LISTEN =
-            Key.required("listen", Scalars.ENDPOINT, "Where it listens. Nothing else is served there.");
+            Key.required("listen", ScalarSchemas.ENDPOINT, "Where it listens. Nothing else is served there.");
     private static final Key<String> TITLE = Key.optional(
             "title",
-            Scalars.matching("a title", "one line of 1 to 100 characters", ".{1,100}"),
+            ScalarSchemas.matching("a title", "one line of 1 to 100 characters", ".{1,100}"),
             "Status",
             "Its heading.");
     private static final Key<List<ServiceName>> SERVICES =

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.registry.load.settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.services.TemplateKinds;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.services.BuiltinTemplateDetector;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.yaml.CommandSchema;
 import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
@@ -33,7 +33,7 @@ final class TemplateSchema {
                                             .resolve(Path.of(input.value()))
                                             .toString())),
             "The template: built in, or a file.");
-    private static final Key<Path> OUTPUT = Key.required("output", FilePaths.FORM, "The file to write.");
+    private static final Key<Path> OUTPUT = Key.required("output", FilePathSchemas.FORM, "The file to write.");
     private static final Key<List<String>> VALIDATE = Key.optional(
             "validate",
             COMMAND,
@@ -49,13 +49,13 @@ final class TemplateSchema {
                     fields.value(OUTPUT),
                     fields.list(VALIDATE),
                     fields.list(RELOAD),
-                    TemplateKinds.of(fields.value(INPUT), fields.value(OUTPUT))));
+                    BuiltinTemplateDetector.of(fields.value(INPUT), fields.value(OUTPUT))));
 
     private TemplateSchema() {}
 
     private static boolean isTemplate(String text) {
         return text.startsWith(Template.BUILTIN)
                 ? BUILTINS.contains(text.substring(Template.BUILTIN.length()))
-                : FilePaths.WRITTEN.parse(text).isPresent();
+                : FilePathSchemas.WRITTEN.parse(text).isPresent();
     }
 }

@@ -4,9 +4,9 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.load.common.PathUrls;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
-import org.bolabaden.outrider.config.registry.load.common.TraefikNames;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Traefik;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -21,12 +21,16 @@ import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 final class TraefikSchema {
     private static final Key<String> HTTP = Key.optional(
             "http_entrypoint",
-            TraefikNames.NAME,
+            TraefikNameSchemas.NAME,
             "The entry point for HTTP. Default: routers listen on all default entry points.");
     private static final Key<String> HTTPS = Key.optional(
-            "https_entrypoint", TraefikNames.NAME, "The entry point for HTTPS. With it HTTP is redirected there.");
+            "https_entrypoint",
+            TraefikNameSchemas.NAME,
+            "The entry point for HTTPS. With it HTTP is redirected there.");
     private static final Key<String> RESOLVER = Key.optional(
-            "cert_resolver", TraefikNames.NAME, "The certificate resolver for the routers. Needs https_entrypoint.");
+            "cert_resolver",
+            TraefikNameSchemas.NAME,
+            "The certificate resolver for the routers. Needs https_entrypoint.");
     private static final Key<URI> METRICS = Key.optional(
             "metrics",
             url(
@@ -34,7 +38,7 @@ final class TraefikSchema {
                     "http:// with a host and optionally a port and a path, such as http://127.0.0.1:8080/metrics,"
                             + " without user, query or fragment"),
             "The URL of Traefik's metrics, read every 2 to 10 s. Default: not read.");
-    private static final Key<Boolean> PASSIVE = Scalars.flag(
+    private static final Key<Boolean> PASSIVE = ScalarSchemas.flag(
             "passive_checks",
             false,
             "Have Traefik skip a local backend that refuses connections before a check has noticed. Needs"
@@ -62,7 +66,7 @@ final class TraefikSchema {
 
     private static final Key<List<String>> MIDDLEWARES = Key.optional(
             "middlewares",
-            new ListSchema<>(TraefikNames.MIDDLEWARE, 0, "a list of middlewares"),
+            new ListSchema<>(TraefikNameSchemas.MIDDLEWARE, 0, "a list of middlewares"),
             "Middlewares that each request to any service passes first: [auth@file].");
 
     static final Schema<Traefik> FORM = MappingSchema.of(
@@ -91,8 +95,9 @@ final class TraefikSchema {
         return ScalarSchema.text(
                 noun,
                 expected,
-                text -> PathUrls.parse(text).filter(url -> "http".equals(url.getScheme()) && url.getRawQuery() == null),
+                text -> UrlSchemas.parse(text)
+                        .filter(url -> "http".equals(url.getScheme()) && url.getRawQuery() == null),
                 schema -> schema.put("pattern", "^http://[^/?#@\\s]+(/[^?#\\s]*)?$")
-                        .put("maxLength", PathUrls.LONGEST));
+                        .put("maxLength", UrlSchemas.LONGEST));
     }
 }

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.config.registry.load.settings;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.MachineName;
-import org.bolabaden.outrider.config.registry.load.common.FilePaths;
-import org.bolabaden.outrider.config.registry.load.common.Scalars;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.services.DiscoverySchema;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
@@ -30,9 +30,9 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 /** Describes watcher.yaml. */
 public final class WatcherSchema {
     private static final Key<String> NODE =
-            Key.optional("node", Scalars.HOST, "This node's name. Default: the machine's host name.");
+            Key.optional("node", ScalarSchemas.HOST, "This node's name. Default: the machine's host name.");
     private static final Key<Path> SOURCE =
-            FilePaths.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
+            FilePathSchemas.key("source", "The path of services.yaml.").byDefault(Path.of("services.yaml"));
     private static final Key<List<Template>> TEMPLATES = Key.optional(
             "templates",
             new ListSchema<>(TemplateSchema.FORM, 0, "a list of templates"),
@@ -45,7 +45,7 @@ public final class WatcherSchema {
             Key.optional("haproxy", HaproxySchema.FORM, "The HAProxy on this node.");
     private static final Key<Traefik> TRAEFIK =
             Key.optional("traefik", TraefikSchema.FORM, "The Traefik on this node.");
-    private static final Key<Path> STATE_DIR = FilePaths.key(
+    private static final Key<Path> STATE_DIR = FilePathSchemas.key(
                     "state_dir", "Where Outrider keeps what must survive a restart.")
             .byDefault(NodeSettings.USUAL_STATE_DIR);
     private static final Key<Api> API =

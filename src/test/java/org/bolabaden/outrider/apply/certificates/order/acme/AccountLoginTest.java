@@ -21,7 +21,7 @@ class AccountLoginTest {
             throws Exception {
         try (PebbleServer pebble = new PebbleServer(directory, FreePorts.next(), FreePorts.next()).start()) {
             Path key = directory.resolve("eab.key");
-            AcmeAuthority authority = pebble.boundBy(key);
+            AcmeClient authority = pebble.boundBy(key);
             for (String wrong : List.of("x9".repeat(32), "c2hvcnQx", "not base64!")) {
                 Files.writeString(key, wrong);
                 OrderException failure = catchThrowableOfType(OrderException.class, () -> account(authority));
@@ -39,7 +39,7 @@ class AccountLoginTest {
         }
     }
 
-    private static URL account(AcmeAuthority authority) throws Exception {
+    private static URL account(AcmeClient authority) throws Exception {
         return AccountLogin.at(
                         authority, new AcmeSession(authority.directory(), authority.caFile(), Duration.ofMinutes(1)))
                 .getAccount()

@@ -79,8 +79,8 @@ public final class PebbleServer implements AutoCloseable {
     }
 
     /** Returns a client with a new account key, which binds its account by the key in that file. */
-    AcmeAuthority boundBy(Path keyFile) {
-        return new AcmeAuthority(
+    AcmeClient boundBy(Path keyFile) {
+        return new AcmeClient(
                 url(),
                 Optional.of(pki.authority()),
                 "admin@example.org",

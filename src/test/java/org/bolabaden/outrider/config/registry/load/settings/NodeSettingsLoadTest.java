@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.secret.Login;
-import org.bolabaden.outrider.support.tls.CheckTls;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -363,8 +363,8 @@ class NodeSettingsLoadTest {
                         List.of(URI.create("https://n1:2379"), URI.create("https://n2:2379")),
                         Optional.of(new Login(Optional.of("outrider"), directory.resolve("word"))),
                         Optional.empty(),
-                        Optional.of(
-                                new CheckTls.Credentials(directory.resolve("node.pem"), directory.resolve("node.pem"))),
+                        Optional.of(new HealthCheckTlsSettings.Credentials(
+                                directory.resolve("node.pem"), directory.resolve("node.pem"))),
                         "/outrider/"));
     }
 }

@@ -1,0 +1,111 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
+import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.files.FileErrors;
+import org.bolabaden.outrider.support.files.StateWriter;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a
+ * file was removed. Not thread-safe.
+ */
+final class CertificateDeployer {
+    private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
+    private static final int HTTPS = 443;
+
+    private final ProxyFiles files;
+    private final Optional<Path> traefikOutput;
+    private final int traefikPort;
+    private final Optional<Path> haproxy;
+    private final Optional<RuntimeSocket> socket;
+    private final Supplier<Optional<Long>> worker;
+    private List<KeyedCertificate> written = List.of();
+    private Deadline nextComparison = Deadline.now();
+    private Optional<Told> told = Optional.empty();
+
+    private record Told(List<KeyedCertificate> certificates, long worker) {}
+
+    /**
+     * Creates the delivery without writing anything.
+     *
+     * @param worker the process id of HAProxy's worker; empty while it does not answer
+     */
+    CertificateDeployer(NodeSettings settings, ProxyFiles files, Supplier<Optional<Long>> worker) {
+        this.files = files;
+        this.traefikOutput = CertificatePaths.traefikOutput(settings);
+        this.traefikPort = settings.discovery()
+                .flatMap(DiscoverySettings::edge)
+                .map(edge -> Endpoint.of(edge).port())
+                .orElse(HTTPS);
+        this.haproxy = CertificatePaths.haproxyDirectory(settings);
+        this.socket = settings.haproxy().socket().map(RuntimeSocket::new);
+        this.worker = worker;
+    }
+
+    /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
+    List<CertificateFault> deliver(List<KeyedCertificate> certificates) {
+        List<CertificateFault> faults = new ArrayList<>();
+        if (!certificates.equals(written) || nextComparison.hasPassed()) {
+            traefikOutput
+                    .flatMap(rendered -> write(
+                            "Traefik",
+                            CertificatePaths.traefikFileBeside(rendered),
+                            () -> files.keepForTraefik(
+                                    rendered, CertificateText.forProxies(certificates), traefikPort)))
+                    .ifPresent(faults::add);
+            haproxy.flatMap(place -> write(
+                            "HAProxy",
+                            place,
+                            () -> files.keepForHaproxy(place, CertificateText.forProxies(certificates))))
+                    .ifPresent(faults::add);
+            written = certificates;
+            nextComparison = faults.isEmpty() ? Deadline.after(COMPARE_AGAIN) : Deadline.now();
+        }
+        updateHaproxy(certificates).ifPresent(faults::add);
+        return faults;
+    }
+
+    private static Optional<CertificateFault> write(String proxy, Path place, StateWriter.Writing writing) {
+        try {
+            writing.write();
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(new CertificateFault(
+                    place.toString(),
+                    "The certificates for " + proxy + " cannot be written",
+                    FileErrors.words(failed),
+                    "Outrider's user must be able to write " + place + ", and the proxy's user to read it."));
+        }
+    }
+
+    private Optional<CertificateFault> updateHaproxy(List<KeyedCertificate> certificates) {
+        Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
+        if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
+            return Optional.empty();
+        }
+        try {
+            told = Optional.empty();
+            new HaproxyCertificateSocket(socket.get(), haproxy.get()).follow(certificates);
+            told = now;
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(new CertificateFault(
+                    "haproxy.socket",
+                    "HAProxy rejects a certificate",
+                    String.valueOf(failed.getMessage()),
+                    "Give its socket 'level admin', or reload HAProxy, which then reads " + haproxy.get() + "."));
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
+import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.bolabaden.outrider.support.observe.Worker;
+
+/** The thread that imports, fetches and delivers certificates, for one set of settings. */
+final class CertificateSyncWorker implements AutoCloseable {
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration UNTIL_FILES_REST = Duration.ofMillis(500);
+    // The thread counts as stuck if one round takes longer. A round may fetch a thousand certificates from a peer, at
+    // up to three seconds each.
+    private static final Duration LONGEST_TURN = Duration.ofHours(1);
+
+    private final Surroundings context;
+    private final CertificateStore held;
+    private final Optional<ImportDirectory> imports;
+    private final PeerCertificateFetcher fetches;
+    private final CertificateDeployer delivery;
+    private final Worker worker;
+    private List<CertificateFacts> announced = List.of();
+
+    /**
+     * The collaborators of a {@link CertificateSyncWorker}.
+     *
+     * @param hosts the names that this node serves
+     * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
+     * @param changed is called after the proxies were given other certificates
+     */
+    record Surroundings(
+            CertificatePeers peers,
+            ProxyFiles files,
+            Supplier<Set<String>> hosts,
+            Supplier<Optional<Long>> haproxyWorker,
+            Runnable changed,
+            CertificateFaultLog faults,
+            EventSink events,
+            InstantSource clock) {}
+
+    /** Creates the keeper and starts its thread. */
+    CertificateSyncWorker(NodeSettings settings, CertificateStore held, Surroundings context) {
+        this.context = context;
+        this.held = held;
+        this.imports = settings.certificates()
+                .flatMap(CertificateSettings::importDir)
+                .map(directory -> new ImportDirectory(directory, settings.node(), settings.caFilesOfSites()));
+        this.fetches = new PeerCertificateFetcher(context.peers(), held);
+        this.delivery = new CertificateDeployer(settings, context.files(), context.haproxyWorker());
+        // Report only the exception's class and location, because a library's message could quote a key.
+        this.worker = new Worker(
+                "certificates",
+                LONGEST_TURN,
+                PAUSE,
+                PAUSE,
+                this::turn,
+                bug -> context.events()
+                        .emit(Event.error("certificates_fault")
+                                .reason(bug.getClass().getName() + " at "
+                                        + Stream.of(bug.getStackTrace())
+                                                .limit(5)
+                                                .toList())));
+        worker.start();
+    }
+
+    private Duration turn() throws InterruptedException {
+        Instant now = context.clock().instant();
+        Predicate<CertificateFacts> worthKeeping = one -> CertificateChoice.isWorthKeeping(one, context.hosts(), now);
+        imports.ifPresent(directory -> directory.look(now).stream()
+                .filter(one -> worthKeeping.test(one.facts()))
+                .forEach(one -> held.take(one, now)));
+        fetches.fetch(worthKeeping, now);
+        held.retain(worthKeeping);
+        List<CertificateFault> faults = new ArrayList<>(deliver(now));
+        faults.addAll(fetches.faults());
+        imports.ifPresent(directory -> faults.addAll(directory.faults()));
+        context.faults().set(faults);
+        return imports.filter(ImportDirectory::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
+    }
+
+    private List<CertificateFault> deliver(Instant now) {
+        List<KeyedCertificate> all = held.all();
+        List<CertificateFacts> facts = all.stream().map(KeyedCertificate::facts).toList();
+        List<CertificateFault> faults = delivery.deliver(all.stream()
+                .filter(one -> CertificateChoice.isServed(one.facts(), facts, now))
+                .toList());
+        if (!facts.equals(announced)) {
+            announced = facts;
+            context.changed().run();
+        }
+        return faults;
+    }
+
+    void wake() {
+        worker.wake();
+    }
+
+    Heartbeat heartbeat() {
+        return worker.heartbeat();
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

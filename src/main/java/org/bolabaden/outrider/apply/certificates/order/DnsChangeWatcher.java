@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/** Looks up the names whose orders were refused, so that a new or corrected record in DNS leads to an order soon. Only one thread may use it. */
+final class DnsChangeWatcher {
+    /** The time between two lookups of a name. */
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final TokenFetcher fetcher;
+    private final Runnable wake;
+    private Optional<Thread> looking = Optional.empty();
+    private Deadline next = Deadline.now();
+
+    DnsChangeWatcher(TokenFetcher fetcher, Runnable wake) {
+        this.fetcher = fetcher;
+        this.wake = wake;
+    }
+
+    /** Starts the lookups in the background if they are due, and returns whether any name is watched. */
+    boolean follow(OrderPlanner book) {
+        Map<CertificateDomains, SelfTestResult.Digest> tests = book.failedTests();
+        if (!tests.isEmpty()
+                && next.hasPassed()
+                && looking.filter(Thread::isAlive).isEmpty()) {
+            next = Deadline.after(INTERVAL);
+            looking = Optional.of(
+                    Thread.ofPlatform().name("certificate-lookups").daemon().start(() -> look(tests, book)));
+        }
+        return !tests.isEmpty();
+    }
+
+    private void look(Map<CertificateDomains, SelfTestResult.Digest> tests, OrderPlanner book) {
+        try {
+            for (Map.Entry<CertificateDomains, SelfTestResult.Digest> test : tests.entrySet()) {
+                List<InetAddress> now = fetcher.addresses(test.getKey().names().getFirst());
+                if (!now.isEmpty()
+                        && SelfTestResult.hash(now) != test.getValue().addresses()) {
+                    book.moved(test.getKey());
+                    wake.run();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

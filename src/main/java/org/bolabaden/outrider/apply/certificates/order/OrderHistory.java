@@ -1,0 +1,107 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
+import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+
+/** A node's memory of orders: the fleet's history, and its own failures. It does no I/O and is not thread-safe. */
+final class OrderHistory {
+    private static final Duration CLOCK_SLACK = Duration.ofHours(1);
+    // This limits how much history a peer can make this node keep and pass on.
+    private static final int MAX_SETS = 1_000;
+
+    private final NodeName node;
+    private final Map<CertificateDomains, IssueHistory> history;
+    private final Map<CertificateDomains, FailedOrder> stuck = new HashMap<>();
+
+    OrderHistory(NodeName node, Map<CertificateDomains, IssueHistory> history) {
+        this.node = node;
+        this.history = new HashMap<>(history);
+    }
+
+    Map<CertificateDomains, IssueHistory> history() {
+        return history;
+    }
+
+    Map<CertificateDomains, FailedOrder> stuck() {
+        return stuck;
+    }
+
+    void hear(Map<CertificateDomains, IssueHistory> told, Instant now) {
+        told.forEach((names, more) -> {
+            IssueHistory recent = more.equals(history.get(names)) ? IssueHistory.EMPTY : recent(more, now);
+            if (!recent.equals(IssueHistory.EMPTY) && (history.size() < MAX_SETS || history.containsKey(names))) {
+                history.merge(names, recent, IssueHistory::merge);
+            }
+        });
+    }
+
+    /**
+     * Drops old history. Call it only with a time that the authority has just confirmed, because a wrong clock would
+     * drop everything.
+     */
+    void forgetOld(Instant now) {
+        history.replaceAll((names, known) -> recent(known, now));
+        history.values().removeIf(IssueHistory.EMPTY::equals);
+    }
+
+    private static IssueHistory recent(IssueHistory all, Instant now) {
+        return all.between(now.minus(IssueHistory.KEPT), now.plus(CLOCK_SLACK));
+    }
+
+    /**
+     * Records a successful order.
+     *
+     * @param first whether the fleet had no certificate for these names
+     * @param exempt whether the authority counts it against no limit
+     */
+    void issued(CertificateDomains names, boolean first, boolean exempt, Instant now) {
+        // A success cancels a refusal only if it is later, so it is dated at least one second after it.
+        Instant at = refusal(names)
+                .map(failure -> Times.greatest(now, failure.at().plusSeconds(1)))
+                .orElse(now);
+        stuck.remove(names);
+        add(
+                names,
+                new IssueHistory(
+                        Optional.of(at),
+                        exempt ? List.of() : List.of(at),
+                        first ? Optional.of(at) : Optional.empty(),
+                        Optional.empty()));
+    }
+
+    void failed(CertificateDomains names, boolean first, OrderException failure, Instant now) {
+        if (failure.kind() == OrderException.Kind.LOCAL) {
+            stuck.put(names, FailedOrder.after(Optional.ofNullable(stuck.get(names)), node, failure, now));
+            return;
+        }
+        Optional<Instant> lost = failure.kind() == OrderException.Kind.LOST ? Optional.of(now) : Optional.empty();
+        FailedOrder refusal = FailedOrder.after(refusal(names), node, failure, now);
+        stuck.remove(names);
+        add(
+                names,
+                new IssueHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
+    }
+
+    /** Returns true if DNS-01 does not work for these names. A provider's single failure may be an accident. */
+    boolean failsByDns(CertificateDomains names) {
+        FailedOrder here = stuck.get(names);
+        return refusal(names).filter(FailedOrder::isByDns).isPresent()
+                || (here != null && here.isByDns() && here.count() > 1);
+    }
+
+    Optional<FailedOrder> refusal(CertificateDomains names) {
+        return history.getOrDefault(names, IssueHistory.EMPTY).refusal();
+    }
+
+    private void add(CertificateDomains names, IssueHistory more) {
+        history.merge(names, more, IssueHistory::merge);
+    }
+}

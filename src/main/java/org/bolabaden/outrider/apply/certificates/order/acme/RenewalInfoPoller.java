@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.apply.certificates.order.acme;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Asks the ACME authority for its time, and for when each certificate should be renewed. One thread asks, and any
+ * thread may read the results.
+ */
+public final class RenewalInfoPoller {
+    // The pauses between requests for renewal information follow RFC 9773, 4.3.2.
+    private static final Duration USUAL_PAUSE = Duration.ofHours(6);
+    private static final Duration MIN_PAUSE = Duration.ofMinutes(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(30);
+
+    private final AcmeClient authority;
+    private final AuthorityClock clock;
+    private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
+    // For each certificate, the time at which the authority is next asked for its renewal window.
+    private final Map<String, Deadline> nextWindowRequest = new HashMap<>();
+    private Deadline nextTime = Deadline.now();
+    private long askedAt = System.nanoTime();
+    private Instant askedWhen = Instant.EPOCH;
+
+    public RenewalInfoPoller(AcmeClient authority, AuthorityClock clock) {
+        this.authority = authority;
+        this.clock = clock;
+    }
+
+    /** Returns the authority's time in whole seconds, the precision that reports use. */
+    public Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    public Map<String, RenewalWindow> windows() {
+        return Map.copyOf(windows);
+    }
+
+    /**
+     * Returns whether the authority's time should be fetched again: after six hours, or as soon as this node's clock
+     * has jumped.
+     */
+    public boolean isTimeOld() {
+        return nextTime.hasPassed()
+                || AuthorityClock.differ(askedWhen.plusNanos(System.nanoTime() - askedAt), clock.instant());
+    }
+
+    public void askTime() throws OrderException {
+        nextTime = Deadline.after(AFTER_FAILURE);
+        try {
+            clock.set(authority.time());
+            nextTime = Deadline.after(USUAL_PAUSE);
+        } finally {
+            askedAt = System.nanoTime();
+            askedWhen = clock.instant();
+        }
+    }
+
+    /**
+     * Asks for the renewal window of one of the certificates, if one is due.
+     *
+     * @return whether it asked
+     */
+    public boolean askOneWindow(List<KeyedCertificate> held) {
+        Set<String> present =
+                held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
+        windows.keySet().retainAll(present);
+        nextWindowRequest.keySet().retainAll(present);
+        Optional<KeyedCertificate> due = held.stream()
+                .filter(one -> nextWindowRequest
+                        .getOrDefault(one.facts().fingerprint(), Deadline.now())
+                        .hasPassed())
+                .findFirst();
+        due.ifPresent(one -> nextWindowRequest.put(one.facts().fingerprint(), Deadline.after(ask(one))));
+        return due.isPresent();
+    }
+
+    /**
+     * Asks for a certificate's renewal window, and returns the pause before the next request. Without an answer, the
+     * last window or the certificate's dates decide.
+     */
+    private Duration ask(KeyedCertificate certificate) {
+        Optional<String> id = RenewalId.of(certificate.chain().getFirst());
+        if (id.isEmpty() || certificate.facts().isExpired(now())) {
+            return LONGEST_PAUSE;
+        }
+        try {
+            AcmeClient.Suggestion said = authority.suggestion(id.get());
+            said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
+            return Times.greatest(MIN_PAUSE, Times.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+        } catch (OrderException unanswered) {
+            return Times.greatest(AFTER_FAILURE, Times.least(unanswered.retryAfter(), LONGEST_PAUSE));
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.DuplicateNodeNames;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Heartbeat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stage that maintains this node's public DNS records while {@code dns:} is configured. It has its own thread, so a
+ * slow provider delays nothing else. Stopping it leaves the zone as it is.
+ */
+public final class DnsRecordsStage implements Stage {
+    // The deadline of an API call. Waiting longer for a hung API gains nothing, because the call is retried.
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    // The limit on a response's size. A page of 100 records is 60 kB.
+    private static final int LONGEST_ANSWER = 1_000_000;
+
+    private final Seams seams;
+    private final Fitness fitness;
+    private final Vertx vertx;
+    private final Map<String, String> environment;
+    private final EventSink events;
+    private final InstantSource clock;
+    private final DnsCounts counts;
+    // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
+    // with an earlier address is not taken for another machine's.
+    private final DuplicateNodeNames namesakes = new DuplicateNodeNames();
+    private volatile @Nullable RecordUpdater updater;
+
+    /**
+     * The facts that this stage gets from other stages.
+     *
+     * @param node this node's name
+     * @param drained whether this node is drained now
+     * @param deadSince the nodes that a majority of all peers has seen dead without a break, and since when
+     * @param nodes the number of nodes, including this one
+     */
+    public record Seams(
+            String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince, IntSupplier nodes) {}
+
+    /**
+     * What says whether this node is fit for visitors.
+     *
+     * @param belonging whether the fleet has removed this node
+     * @param unserved the names for which this node lacks a certificate
+     * @param deadEdge why the proxy at which visitors arrive is dead
+     */
+    public record Fitness(
+            Supplier<Belonging> belonging, RecordsLackingCertificate unserved, Supplier<Optional<String>> deadEdge) {}
+
+    /** Creates the stage. It maintains no records before {@link #follow} is called. */
+    public DnsRecordsStage(
+            Seams seams,
+            Fitness fitness,
+            Vertx vertx,
+            Map<String, String> environment,
+            EventSink events,
+            InstantSource clock,
+            MeterRegistry meters) {
+        this.seams = seams;
+        this.fitness = fitness;
+        this.vertx = vertx;
+        this.environment = Map.copyOf(environment);
+        this.events = events;
+        this.clock = clock;
+        this.counts =
+                new DnsCounts(meters, () -> !status().map(DnsStatus::isRight).orElse(true));
+    }
+
+    /** Whether the fleet wants this node's records. */
+    public enum Belonging {
+        /** The peers were not asked yet, so the zone is left as it is. */
+        UNKNOWN,
+        MEMBER,
+        REMOVED
+    }
+
+    static HttpCaller caller(Vertx vertx) {
+        return new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER);
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        follow(running.settings().dns());
+    }
+
+    /**
+     * Maintains the records of these settings from now on. If they are empty, it stops and leaves the zone as it is.
+     */
+    public synchronized void follow(Optional<DnsSettings> settings) {
+        RecordUpdater before = updater;
+        if (before != null && settings.filter(before.settings()::equals).isPresent()) {
+            return;
+        }
+        close();
+        if (settings.isEmpty()) {
+            updater = null;
+            counts.end();
+            return;
+        }
+        counts.begin();
+        HttpCaller web = caller(vertx);
+        updater = new RecordUpdater(
+                settings.get(),
+                seams,
+                new RecordUpdater.Tools(
+                        Zone.of(settings.get(), environment, web),
+                        namesakes,
+                        new AddressFinder(web),
+                        settings.get()
+                                .withdrawal()
+                                .edge()
+                                .map(check -> new ProxyHealthCheck(check, fitness.deadEdge(), vertx, events)),
+                        fitness.unserved(),
+                        fitness.belonging(),
+                        events,
+                        clock,
+                        counts));
+    }
+
+    /** Returns the state of the records, or empty if this node maintains none. */
+    public Optional<DnsStatus> status() {
+        return Optional.ofNullable(updater).map(RecordUpdater::status);
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.ofNullable(updater).map(RecordUpdater::pulse);
+    }
+
+    /** Ends the thread, and leaves the zone as it is. */
+    @Override
+    public synchronized void close() {
+        Optional.ofNullable(updater).ifPresent(RecordUpdater::close);
+    }
+}

@@ -1,0 +1,69 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.DesiredRecords;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
+import org.bolabaden.outrider.apply.dns.ZonePlanner;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+import org.bolabaden.outrider.config.registry.settings.DnsSettings;
+import org.bolabaden.outrider.support.http.HttpCaller;
+
+/** Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a name stays. */
+public record RemovedNodeCleanup(String name, Consumer<Change> made) implements ZoneReconciler.Witness {
+    private static final Set<Change.Purpose> OF_PEER =
+            Set.of(Change.Purpose.ANNOUNCE_PEER, Change.Purpose.WITHDRAW_PEER);
+
+    /**
+     * Deletes the removed node's DNS records. Returns those that had to stay, because this node has no record of their
+     * name.
+     *
+     * @param own this node's name
+     * @throws ZoneException when the zone cannot be read or changed
+     */
+    public List<ZoneRecord> withdraw(DnsSettings settings, String own, Map<String, String> environment, Vertx vertx)
+            throws ZoneException, InterruptedException {
+        HttpCaller web = DnsRecordsStage.caller(vertx);
+        DesiredRecords wanted = new RecordInput(false, Optional.empty(), Map.of(), Set.of(name))
+                .wanted(own, settings, new AddressFinder(web).find(settings.address(), settings.types()));
+        return new ZoneReconciler(
+                        Zone.of(settings, environment, web),
+                        settings.names(),
+                        () -> wanted,
+                        RemovedNodeCleanup::plan,
+                        this)
+                .run().stream()
+                        .flatMap(set -> set.observed().stream())
+                        .filter(record -> record.mark().isOf(name))
+                        .toList();
+    }
+
+    /** Plans only the changes to the removed node's DNS records. This node's own records are left to its sidecar. */
+    private static List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
+        return ZonePlanner.plan(wanted, observed).stream()
+                .map(plan -> new RecordSetPlan(
+                        plan.key(),
+                        plan.standing(),
+                        plan.reason(),
+                        plan.changes().stream()
+                                .filter(change -> OF_PEER.contains(change.purpose()))
+                                .toList()))
+                .toList();
+    }
+
+    @Override
+    public void read(List<DnsStatus.OfSet> sets) {
+        // Readings of the zone are not reported, only changes to it.
+    }
+
+    @Override
+    public void made(Change change) {
+        made.accept(change);
+    }
+}

@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.apply.dns.update;
+
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.dns.Change;
+import org.bolabaden.outrider.apply.dns.DesiredRecord;
+import org.bolabaden.outrider.apply.dns.DesiredRecords;
+import org.bolabaden.outrider.apply.dns.DnsStatus;
+import org.bolabaden.outrider.apply.dns.RecordSetPlan;
+import org.bolabaden.outrider.apply.dns.ZoneRecord;
+
+/** Reads the zone, changes it, and reads it again, until there is nothing to change. */
+record ZoneReconciler(
+        Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
+    // Limits how often one update reads the zone. A withdrawal needs three readings: before marking the record as
+    // leaving, before deleting it, and to confirm. The rest allows for concurrent changes by other nodes.
+    private static final int MAX_READINGS = 10;
+
+    /** Computes the changes from the desired and the observed records. */
+    interface Planning {
+        List<RecordSetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed);
+    }
+
+    /** A listener that is told of each step of a zone update as it happens. */
+    interface Witness {
+        /** Called after the zone was read, with the resulting plans. */
+        void read(List<DnsStatus.OfSet> sets);
+
+        /** Called after a change was made to the zone. */
+        void made(Change change);
+    }
+
+    /**
+     * Brings the zone to the desired state, as far as the ownership rules allow.
+     *
+     * @return the plan of the last reading, which has no changes
+     * @throws InterruptedException when the thread is asked to stop
+     */
+    List<DnsStatus.OfSet> run() throws ZoneException, InterruptedException {
+        Optional<ZoneException> conflict = Optional.empty();
+        for (int reading = 0; reading < MAX_READINGS; reading++) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("these records are no longer managed");
+            }
+            List<DnsStatus.OfSet> sets = look(zone, names, wanted.get(), planning);
+            witness.read(sets);
+            List<Change> changes =
+                    sets.stream().flatMap(set -> set.plan().changes().stream()).toList();
+            if (changes.isEmpty()) {
+                return sets;
+            }
+            conflict = apply(changes);
+        }
+        throw conflict.orElseGet(() ->
+                ZoneException.because("the zone keeps being changed by another program, so Outrider cannot update it"));
+    }
+
+    /** Reads the zone and plans its changes, without making them. */
+    static List<DnsStatus.OfSet> look(Zone zone, List<String> names, DesiredRecords wanted, Planning planning)
+            throws ZoneException, InterruptedException {
+        List<ZoneRecord> observed = zone.records(names);
+        return planning.plan(wanted, observed).stream()
+                .map(plan -> plan.beside(zone.aliases()))
+                .map(plan -> new DnsStatus.OfSet(plan, address(wanted, plan), of(plan, observed)))
+                .toList();
+    }
+
+    private static Optional<InetAddress> address(DesiredRecords wanted, RecordSetPlan plan) {
+        return wanted.wishes().get(plan.key()) instanceof DesiredRecord.Present present
+                ? Optional.of(present.address())
+                : Optional.empty();
+    }
+
+    private static List<ZoneRecord> of(RecordSetPlan plan, List<ZoneRecord> observed) {
+        return observed.stream()
+                .filter(record -> record.key().equals(plan.key()))
+                .toList();
+    }
+
+    /** Applies the changes. A name that has changed since it was read is left for the next reading. */
+    private Optional<ZoneException> apply(List<Change> changes) throws ZoneException, InterruptedException {
+        Optional<ZoneException> conflict = Optional.empty();
+        Set<String> changed = new HashSet<>();
+        for (Change change : changes) {
+            String name = change.record().key().name();
+            if (changed.contains(name)) {
+                continue;
+            }
+            try {
+                zone.apply(change);
+                witness.made(change);
+            } catch (ZoneException failed) {
+                if (!failed.isConflict()) {
+                    throw failed;
+                }
+                conflict = Optional.of(failed);
+                changed.add(name);
+            }
+        }
+        return conflict;
+    }
+}

@@ -1,0 +1,441 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
+import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.PlanTranslator;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.Command;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.AddServer;
+import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
+import org.bolabaden.outrider.apply.haproxy.socket.UnreadableReplyException;
+import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes one HAProxy match a plan: it computes the difference, sends it and reads back, for at most three rounds.
+ * Confined to the applier's thread.
+ */
+final class HaproxyReconciler {
+    private static final int ROUNDS = 3;
+    // The pause before commands are sent again, since HAProxy 3.x changes a server's address a little after it replies.
+    private static final long SETTLE_NANOS = 10_000_000;
+
+    private final RuntimeSocket socket;
+    private final Ticker ticks;
+    private final ApplierListener listener;
+    private final RejectedCommands rejected;
+    private final CheckConflicts conflicts;
+    private final HaproxyWarnings warnings;
+    private final ServerAdditions additions;
+    private final RemovedServers removed;
+    private final SinglePrimaryListener primaryListener;
+    private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
+    private final HaproxyCheckInference checks = new HaproxyCheckInference();
+    private final OwnServerChanges changed;
+    private final ForcedDownServers holds = new ForcedDownServers();
+    private final UnconfirmedRemovals removals = new UnconfirmedRemovals();
+    private final ManuallyEnabledServers operatorReturns = new ManuallyEnabledServers();
+    private final RestoredChanges returning;
+    private final CommandSender sender;
+    private final DriftDetector drift;
+    private final ConfigurationFiles configuration;
+    private final PreviousRunChanges earlier;
+    private final DeadMansSwitch atOurEnd;
+    private final ListeningPorts ports;
+    private final PlanTranslator translator = new PlanTranslator(checks);
+    private @Nullable ActualState actual;
+    private HaproxyCheckTimings written = HaproxyCheckTimings.NONE;
+    private List<String> steered = List.of();
+    private long delivered;
+    private boolean refused;
+    private volatile @Nullable Comparison comparison;
+
+    HaproxyReconciler(
+            RuntimeSocket socket,
+            ConfigurationFiles configuration,
+            PreviousRunChanges earlier,
+            EventSink events,
+            ApplierListener listener,
+            SinglePrimaryListener primaryListener,
+            Ticker ticks) {
+        this.changed = new OwnServerChanges(configuration.isRendered());
+        this.returning = new RestoredChanges(changed);
+        this.socket = socket;
+        this.ticks = ticks;
+        this.configuration = configuration;
+        this.earlier = earlier;
+        this.atOurEnd = new DeadMansSwitch(socket, ticks);
+        this.ports = new ListeningPorts(socket);
+        this.listener = listener;
+        this.rejected = new RejectedCommands(events);
+        this.conflicts = new CheckConflicts(events);
+        this.warnings = new HaproxyWarnings(events);
+        this.additions = new ServerAdditions(configuration, events);
+        this.removed = new RemovedServers(events);
+        this.primaryListener = primaryListener;
+        this.sender = new CommandSender(socket, listener, rejected, additions, holds, this::carriedOut);
+        this.drift = new DriftDetector(rejected, removed, holds);
+    }
+
+    /** Lets go of HAProxy, and waits until our changes are on the disk. */
+    void close() {
+        atOurEnd.close();
+        earlier.file().ifPresent(OwnChangesFile::close);
+    }
+
+    /** Returns the result of the last sync. Any thread may call it. */
+    Optional<Comparison> comparison() {
+        return Optional.ofNullable(comparison);
+    }
+
+    /** Returns HAProxy's state as last read. */
+    Optional<ActualState> actual() {
+        return Optional.ofNullable(actual);
+    }
+
+    /** Returns the mapping of the registry's backends to HAProxy's servers from the last sync. */
+    ServerMapping binding() {
+        return translator.mapping();
+    }
+
+    /** Reads HAProxy's whole state again. */
+    ActualState refresh() throws IOException {
+        return take(ActualState.read(socket));
+    }
+
+    /** Takes a full reading that began after the last command. */
+    ActualState take(ActualState now) {
+        ActualState before = actual;
+        returning.confirm(now);
+        if (before != null && !now.worker().continues(before.worker())) {
+            anotherWorker();
+            returning.adopt(before.servers(), now);
+        }
+        if (before == null || mayHaveOtherFiles(before, now)) {
+            changed.follow(configuration.ofUser(now.worker()));
+            written = new HaproxyCheckTimings(changed.userFiles());
+        }
+        checks.observe(now);
+        removed.read(now, ticks.nanos());
+        if (before == null) {
+            inherit(now);
+        } else {
+            changed.observe(now);
+        }
+        sender.readInFull();
+        actual = now;
+        return now;
+    }
+
+    /** Files that could not be read are tried again when a server was added, for which they must have been readable. */
+    private boolean mayHaveOtherFiles(ActualState before, ActualState now) {
+        return !now.worker().continues(before.worker())
+                || (changed.userFiles().isUnread()
+                        && !before.serverStats()
+                                .keySet()
+                                .equals(now.serverStats().keySet()));
+    }
+
+    /** Finds the changes that the previous process has left in HAProxy. */
+    private void inherit(ActualState found) {
+        earlier.file().ifPresent(saved -> changed.restore(saved.read(), found));
+        changed.observe(found);
+        returning.adopt(Map.of(), found);
+        if (earlier.upgraded()) {
+            changed.inheritAll(found);
+        }
+        if (earlier.upgraded() || earlier.byNames()) {
+            changed.inheritByNames(found);
+        }
+    }
+
+    /** Notes that HAProxy does not answer. */
+    void unanswered() {
+        drift.forget();
+        atOurEnd.unanswered();
+    }
+
+    /** Records that the rendered files of all plans up to this number have been loaded, or have failed. */
+    void delivered(long sequence) {
+        delivered = sequence;
+    }
+
+    /** Asks which worker answers now, which is cheaper than a full reading. */
+    WorkerInfo worker() throws IOException {
+        return WorkerInfo.parse(socket.ask("show info").getFirst());
+    }
+
+    /**
+     * Forgets that HAProxy matched the plan, so that the next difference is not reported as an outside change (drift).
+     */
+    void invalidate() {
+        drift.forget();
+    }
+
+    /**
+     * The result of making HAProxy match a plan.
+     *
+     * @param commands how many commands were sent
+     * @param proven whether HAProxy matched the plan when read back, apart from refused commands
+     * @param refused whether a command was refused or held back
+     */
+    record Outcome(int commands, boolean proven, boolean refused) {}
+
+    /** Sends the commands that make HAProxy match the plan, and reads the result back. */
+    Outcome converge(Plan plan) throws IOException {
+        ActualState found = withPresentWeights(plan, actual != null ? actual : refresh());
+        DesiredState desired = desired(plan, found);
+        SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
+        // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
+        primaryListener.wanted(exclusive.and(OneAtATimeBackends.of(plan)));
+        sender.beginCount();
+        Outcome outcome = converge(plan, desired, found);
+        ActualState now = actual != null ? actual : found;
+        switches.observe(exclusive, found, now).forEach(move -> primaryListener.switched(move, sender.counted()));
+        return outcome;
+    }
+
+    /** Compares HAProxy with the plan, and sends nothing. */
+    Outcome observe(Plan plan, DryRunCommands withheld) throws IOException {
+        ActualState found = actual != null ? actual : refresh();
+        DesiredState desired = desired(plan, found);
+        Comparison compared = new Comparison(
+                plan, binding(), desired, found, Set.of(), Map.of(), written, changed.weightedByOthers(desired, found));
+        withheld.take(todo(plan, desired, found), compared);
+        comparison = compared;
+        return new Outcome(0, true, false);
+    }
+
+    /** Reads the backends again whose weights are moving, so that no command overwrites what an operator has set since the last reading. */
+    private ActualState withPresentWeights(Plan plan, ActualState last) throws IOException {
+        Set<String> backends = new LinkedHashSet<>(steered);
+        steered = plan.services().values().stream()
+                .filter(ServicePlan::hasLoweredWeight)
+                .flatMap(service -> Stream.ofNullable(
+                        binding().backends().get(service.service().name())))
+                .toList();
+        backends.addAll(steered);
+        backends.retainAll(last.backendStats().keySet());
+        return backends.isEmpty() ? last : readAgain(last, backends);
+    }
+
+    private Outcome converge(Plan plan, DesiredState first, ActualState found) throws IOException {
+        ActualState state = found;
+        DesiredState desired = first;
+        int sent = 0;
+        for (int round = 0; ; round++) {
+            List<Command> todo = todo(plan, desired, state);
+            if (round == 0) {
+                conflicts.observe(desired, state, plan, ticks.nanos());
+                report(drift.drifted(plan, desired, state, todo), desired, state);
+            }
+            if (todo.isEmpty() || round == ROUNDS) {
+                if (todo.isEmpty()) {
+                    drift.matched(plan, desired);
+                } else {
+                    drift.forget();
+                }
+                holds.follow(desired, state, changed, checks, ticks.nanos());
+                returning.remember(state);
+                earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
+                comparison = settled(plan, desired, state);
+                return new Outcome(sent, todo.isEmpty(), refused);
+            }
+            if (round > 0) {
+                ticks.rest(SETTLE_NANOS);
+            }
+            sent += todo.size();
+            atOurEnd.add(ForcedDownServers.handBackOf(todo, desired, state, changed), state);
+
+            send(todo, state);
+            ActualState before = state;
+            state = readBack(before, todo);
+            if (state.worker().pid() != before.worker().pid()
+                    || !state.servers().keySet().equals(before.servers().keySet())) {
+                desired = desired(plan, state);
+            }
+        }
+    }
+
+    private void send(List<Command> todo, ActualState state) throws IOException {
+        removals.sending(todo, state, ticks.nanos());
+        try {
+            sender.send(todo, state);
+        } catch (IOException unanswered) {
+            returning.unanswered(todo);
+            throw unanswered;
+        }
+    }
+
+    /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
+    private Comparison settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
+        List<Command> resets = changed.weightResets(state);
+        Set<Command> lasting = new HashSet<>(atOurEnd.leave(
+                Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
+        // Weights that outlast a kill keep no server out, and the next start undoes them.
+        resets.forEach(lasting::remove);
+        boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
+        return new Comparison(
+                plan,
+                binding(),
+                desired,
+                state,
+                lasting,
+                handWritten ? ports.of(state) : Map.of(),
+                written,
+                changed.weightedByOthers(desired, state));
+    }
+
+    private DesiredState desired(Plan plan, ActualState state) {
+        DesiredState desired = translator.desired(
+                plan, state, sender.addedBackups(), changed.foreignWeights(state), changed.userFiles());
+        warnings.observe(plan, binding(), delivered);
+        return desired;
+    }
+
+    private List<Command> todo(Plan plan, DesiredState desired, ActualState state) {
+        long now = ticks.nanos();
+        changed.inherit(desired, state);
+        removed.wanted(desired, now);
+        CommandConstraints limits = new CommandConstraints(
+                sender.fixedWeights(),
+                ref -> conflicts.mayOverrule(ref, now),
+                checks::onlyConnect,
+                changed,
+                removed::isDrained,
+                holds::cannotHold,
+                removals.ended(desired, state, written, checks, now));
+        List<Command> difference = ServerDiff.difference(desired, state, limits);
+        List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding(), state, delivered));
+        LeftoverChanges.find(changed.handWritten(), plan, desired, binding())
+                .forEach((ref, change) ->
+                        state.server(ref).ifPresent(server -> todo.addAll(LeftoverChanges.undo(change, server))));
+        todo.removeIf(holds::isFutile);
+        Set<ServerRef> returned = operatorReturns.recent(desired, state, changed, now);
+        todo.removeIf(command -> command instanceof Command.HealthDown && returned.contains(command.server()));
+        Set<ServerRef> absent = new HashSet<>();
+        todo.stream()
+                .filter(command -> command instanceof AddServer && rejected.holds(command))
+                .forEach(command -> absent.add(command.server()));
+        boolean held = todo.removeIf(command -> rejected.holds(command) || absent.contains(command.server()));
+        refused = held || additions.held();
+        return additions.sparing(absent, todo);
+    }
+
+    private void report(List<Command> drifted, DesiredState desired, ActualState state) {
+        if (!drifted.isEmpty()) {
+            listener.drift(drifted.size());
+            warnings.drift(drifted, desired, state);
+        }
+    }
+
+    private void carriedOut(Command command) {
+        changed.accepted(command);
+        if (command instanceof HealthUp) {
+            conflicts.overruled(command.server(), ticks.nanos());
+        }
+    }
+
+    private ActualState readBack(ActualState before, List<Command> sent) throws IOException {
+        Set<String> changed = new LinkedHashSet<>();
+        sent.forEach(command -> changed.add(command.server().backend()));
+        return readAgain(before, changed);
+    }
+
+    private ActualState readAgain(ActualState before, Set<String> changed) throws IOException {
+        boolean all = changed.size() > ActualState.FEW_BACKENDS;
+        List<String> questions = new ArrayList<>(List.of("show info"));
+        if (all) {
+            questions.add("show servers state");
+        } else {
+            changed.forEach(backend -> questions.add("show servers state " + backend));
+        }
+        List<String> answers = socket.ask(questions.toArray(String[]::new));
+        if (WorkerInfo.parse(answers.getFirst()).pid() != before.worker().pid()) {
+            return refresh();
+        }
+        ActualState now = before.with(all ? before.backends() : changed, rows(answers));
+        actual = now;
+        return now;
+    }
+
+    /**
+     * Holds the {@link ForcedDownServers} down a little longer, if that is due.
+     *
+     * @return false if HAProxy has to be compared with the plan at once
+     */
+    boolean renewHolds() throws IOException {
+        ActualState last = actual;
+        if (last == null || !holds.isDue(ticks.nanos())) {
+            return true;
+        }
+        List<String> questions = new ArrayList<>(List.of("show info"));
+        holds.watched().forEach(backend -> questions.add("show servers state " + backend));
+        List<String> answers = socket.ask(questions.toArray(String[]::new));
+        if (WorkerInfo.parse(answers.getFirst()).pid() != last.worker().pid()
+                || holds.cameUp(rows(answers), ticks.nanos())) {
+            return false;
+        }
+        socket.send(holds.renew(ticks.nanos()));
+        return true;
+    }
+
+    /** Returns true while a hand-written server is kept out, which takes renewals and which a reload would end. */
+    boolean holdsServers() {
+        return holds.any();
+    }
+
+    /** Parses the tables of states that follow the answer to {@code show info}. */
+    private static List<ServerState> rows(List<String> answers) throws UnreadableReplyException {
+        List<ServerState> rows = new ArrayList<>();
+        for (String answer : answers.subList(1, answers.size())) {
+            rows.addAll(ServerState.parse(answer));
+        }
+        return rows;
+    }
+
+    /** Ends the holds, the weights and the pauses of checks that nothing would end once Outrider has stopped. */
+    void handBack() throws IOException {
+        List<Command> todo = new ArrayList<>(holds.handBack());
+        todo.addAll(sender.resumptions());
+        if (!todo.isEmpty()) {
+            socket.send(todo);
+        }
+        if (actual != null && !changed.weightResets(actual).isEmpty()) {
+            ActualState now = refresh();
+            sender.send(changed.weightResets(now), now);
+            // HAProxy would otherwise also reset a weight that the operator has set since the last reading.
+            atOurEnd.leave(List.of(), now);
+            earlier.file().ifPresent(saved -> saved.save(changed.handWritten()));
+        }
+    }
+
+    private void anotherWorker() {
+        sender.workerChanged();
+        atOurEnd.close();
+        ports.workerChanged();
+        holds.forget();
+        drift.forget();
+    }
+}

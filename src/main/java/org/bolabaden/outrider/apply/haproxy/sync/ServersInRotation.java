@@ -1,0 +1,204 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.desired.CheckAdvice;
+import org.bolabaden.outrider.apply.haproxy.desired.DerivedBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlan.Admin;
+import org.bolabaden.outrider.plan.ServerPlan.Role;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out which servers get new sessions by HAProxy's own rules: those that are up, have a weight and are not
+ * {@code backup}. If there is none, the backups do: all of them with {@code option allbackups}, else the first. Pure.
+ *
+ * @param actual HAProxy's state as last read; empty if it does not answer
+ * @param binding the last known mapping of the registry's backends to HAProxy's servers
+ * @param alone whether HAProxy is the only proxy with rendered files, so that a tcp service which it lacks is not
+ *     served at all
+ * @param usersByPort the servers that are up, and not named {@code host:port} as Outrider's are
+ */
+record ServersInRotation(
+        Optional<ActualState> actual,
+        ServerMapping binding,
+        boolean alone,
+        Map<String, List<ServerState>> byBackend,
+        Map<Integer, List<ServerState>> usersByPort)
+        implements EffectiveBackends {
+    ServersInRotation(Optional<ActualState> actual, ServerMapping binding, boolean alone) {
+        this(
+                actual,
+                binding,
+                alone,
+                actual.stream()
+                        .flatMap(now -> now.servers().values().stream())
+                        .collect(Collectors.groupingBy(server -> server.ref().backend())),
+                actual.stream()
+                        .flatMap(now -> now.servers().values().stream())
+                        .filter(server ->
+                                server.serving() && !server.ref().server().contains(":"))
+                        .collect(Collectors.groupingBy(ServerState::port)));
+    }
+
+    @Override
+    public Served served(ServicePlan service) {
+        String backend = binding.backends().get(service.service().name());
+        if (backend != null && HopBackendNames.isOne(backend)) {
+            // Report a service with a PROXY hop as served according to plan. HAProxy's state cannot tell more, since
+            // Traefik chooses between the local container and the hop.
+            return Served.AS_PLANNED;
+        }
+        boolean neverMet = actual.isEmpty() && binding.equals(ServerMapping.NONE);
+        if (backend == null && !(alone && (neverMet || service.service().section() == Section.TCP))) {
+            return Served.AS_PLANNED;
+        }
+        if (backend == null && mayBeServedByAnother(service)) {
+            return Served.AS_PLANNED;
+        }
+        Set<ServerRef> chosen = backend == null || actual.isEmpty() ? Set.of() : chosen(service, backend, actual.get());
+        Map<BackendId, Server> servers = new HashMap<>();
+        for (ServerPlan server : service.servers()) {
+            ServerRef ref = binding.servers().get(server.backend().id());
+            boolean serving = ref != null && chosen.contains(ref);
+            servers.put(
+                    server.backend().id(),
+                    new Server(
+                            serving,
+                            serving || server.admin() != Admin.READY
+                                    ? Optional.empty()
+                                    : out(service.service(), backend, server, ref),
+                            actual.flatMap(now -> Optional.ofNullable(ref).flatMap(now::server))
+                                    .map(state -> new Weights(state.weight(), state.initialWeight()))));
+        }
+        return new Served(servers);
+    }
+
+    /** Returns true if a section of the user's has a server of this service up. Its clients may be served there, unverified. */
+    private boolean mayBeServedByAnother(ServicePlan service) {
+        return service.servers().stream()
+                .filter(ServerPlan::serving)
+                .map(server -> server.backend().address())
+                .anyMatch(address -> usersByPort.getOrDefault(address.port(), List.of()).stream()
+                        .anyMatch(server -> hasHost(server, address.host())));
+    }
+
+    private static boolean hasHost(ServerState server, String host) {
+        return server.fqdn().filter(host::equalsIgnoreCase).isPresent()
+                || server.address()
+                        .filter(ip -> ip.getHostAddress().equals(host))
+                        .isPresent();
+    }
+
+    private Set<ServerRef> chosen(ServicePlan service, String backend, ActualState now) {
+        // A server that was added a moment ago is in no statistics yet, so the plan tells whether it is a backup.
+        Set<ServerRef> standby = service.servers().stream()
+                .filter(server -> server.role() == Role.FALLBACK)
+                .flatMap(server ->
+                        Stream.ofNullable(binding.servers().get(server.backend().id())))
+                .filter(ref -> !now.serverStats().containsKey(ref))
+                .collect(Collectors.toSet());
+        Set<ServerRef> chosen = chosen(backend, now, standby);
+        return chosen.isEmpty() ? chosen(DerivedBackends.edge(backend), now, standby) : chosen;
+    }
+
+    /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */
+    private Set<ServerRef> chosen(String backend, ActualState now, Set<ServerRef> standby) {
+        List<ServerState> active = new ArrayList<>();
+        List<ServerState> backups = new ArrayList<>();
+        byBackend.getOrDefault(backend, List.of()).forEach(server -> {
+            ServerRef ref = server.ref();
+            if (server.serving() && !server.stopping()) {
+                (standby.contains(ref) || now.backup(ref) ? backups : active).add(server);
+            }
+        });
+        List<ServerState> chosen = active.isEmpty() ? backups : active;
+        if (active.isEmpty()
+                && backups.size() > 1
+                && !all(backups, now.backendStats().get(backend))) {
+            chosen = backups.subList(0, 1);
+        }
+        return chosen.stream().map(ServerState::ref).collect(Collectors.toSet());
+    }
+
+    /** Returns true if HAProxy uses all backups, which shows in the backend's weight: the sum of the servers in use. */
+    private static boolean all(List<ServerState> backups, @Nullable ProxyStats whole) {
+        return whole != null && whole.weight() > backups.getFirst().weight();
+    }
+
+    /** Returns why a server that the plan wants ready gets no sessions; empty if HAProxy has it up. */
+    private Optional<Out> out(Service service, @Nullable String backend, ServerPlan server, @Nullable ServerRef ref) {
+        if (actual.isEmpty()) {
+            return out("unreachable", "HAProxy does not answer on its runtime socket");
+        }
+        if (ref == null && service.isFollowed()) {
+            // The next plan follows the reload or the resolver that has removed the server.
+            return Optional.empty();
+        }
+        if (backend == null) {
+            return out("missing", "HAProxy has no backend for " + service.name());
+        }
+        ServerState state = ref == null ? null : actual.get().servers().get(ref);
+        if (state == null) {
+            return out("missing", "HAProxy has no server for it");
+        }
+        if (state.inMaintenance()) {
+            return out("maint", ref + " is in maintenance in HAProxy" + state.whoSaidMaintenance());
+        }
+        if (state.draining()) {
+            return out("drain", ref + " is drained in HAProxy");
+        }
+        if (state.operational() != 0 && !state.stopping()) {
+            return Optional.empty();
+        }
+
+        Optional<ProxyStats> row =
+                Optional.ofNullable(actual.get().serverStats().get(state.ref()));
+        if (state.markedDown()) {
+            return out(
+                    "down",
+                    ref
+                            + (row.filter(ProxyStats::tracks).isPresent()
+                                    ? " tracks a server that is down in HAProxy"
+                                    : " was marked down in HAProxy by hand"));
+        }
+        if (state.checkedDown()
+                && !state.agentConfigured()
+                && row.filter(HaproxyCheckInference::passed).isPresent()) {
+            return out("down", ref + " passes HAProxy's health check again, and returns after its 'rise'");
+        }
+        String check = row.map(ProxyStats::checkSaid)
+                .filter(said -> !said.isEmpty())
+                .map(said -> ", its check says: " + said)
+                .orElse("");
+        // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
+        String advice = Optional.of(state)
+                .filter(down -> down.checkedDown() && !service.isFollowed())
+                .flatMap(down -> CheckAdvice.toSee(service, server.backend().check(), down, row))
+                .map(text -> "; " + text)
+                .orElse("");
+        return out(state.stopping() ? "stopping" : "down", "HAProxy itself has taken " + ref + " out" + check + advice);
+    }
+
+    private static Optional<Out> out(String state, String reason) {
+        return Optional.of(new Out("haproxy", state, reason));
+    }
+}

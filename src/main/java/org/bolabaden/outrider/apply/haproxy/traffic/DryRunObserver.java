@@ -1,0 +1,118 @@
+package org.bolabaden.outrider.apply.haproxy.traffic;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.haproxy.sync.DryRunChanges;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Finding;
+import org.bolabaden.outrider.apply.haproxy.traffic.Observation.Progress;
+
+/**
+ * Compares what an observing Outrider would do with what HAProxy does. Time is an argument. Thread-safe.
+ *
+ * <p>A removal is unconfirmed until HAProxy takes the server out too, which makes it an outage. If HAProxy was first, the outage has no
+ * lead. A server that is down at the first reading, such as a standby, has no outage.
+ */
+public final class DryRunObserver {
+    // A server near the limit is slow on and off, which is one spell.
+    private static final Duration SPELL_GAP = Duration.ofSeconds(10);
+    // HAProxy's own health check confirms most removals within this time.
+    private static final Duration CONFIRMATION = Duration.ofSeconds(30);
+    // While the history does not collect them, further observations are dropped.
+    private static final int MAX_ENDED = 5_000;
+
+    private final Map<String, ObservationAccumulator> open = new HashMap<>();
+    private final List<Observation> ended = new ArrayList<>();
+
+    /**
+     * Takes a reading and the one before it. Both are by {@code backend/server}, and empty if HAProxy did not respond.
+     *
+     * @param withheld must be older than the reading, or a removal that HAProxy has just confirmed would seem withdrawn
+     */
+    synchronized void read(
+            DryRunChanges withheld,
+            Map<String, ServerCounters> earlier,
+            Map<String, ServerCounters> now,
+            int threadGroups,
+            Instant at) {
+        Map.copyOf(open).forEach((server, one) -> {
+            if (now.containsKey(server)) {
+                one.count(earlier, now, threadGroups);
+            } else {
+                end(one.figures().interrupted());
+            }
+        });
+        now.forEach((server, counters) -> {
+            ServerCounters before = earlier.getOrDefault(server, counters);
+            boolean down = counters.faults().down();
+            boolean confirmed = follow(server, down, withheld, at);
+            if (!down) {
+                begin(server, withheld, at);
+            } else if (!confirmed && !before.faults().down() && before.inRotation()) {
+                end(new ObservationAccumulator(Finding.OUTAGE, server, "HAProxy was first", at)
+                        .figures()
+                        .as(Finding.OUTAGE, Progress.ENDED));
+            }
+        });
+    }
+
+    /** Extends or ends the server's observation, and returns true if HAProxy has confirmed a removal. */
+    private boolean follow(String server, boolean down, DryRunChanges withheld, Instant at) {
+        ObservationAccumulator one = open.get(server);
+        if (one == null) {
+            return false;
+        }
+        boolean removed = withheld.removed().containsKey(server);
+        if (one.figures().kind() == Finding.SLOW) {
+            if (withheld.lowered().containsKey(server)) {
+                one.extendTo(at);
+            }
+            if (down || removed || at.isAfter(one.figures().until().plus(SPELL_GAP))) {
+                end(one.figures().as(Finding.SLOW, Progress.ENDED));
+            }
+            return false;
+        }
+        one.extendTo(at);
+        if (down || !removed) {
+            end(one.figures().as(down ? Finding.OUTAGE : Finding.UNCONFIRMED, Progress.ENDED));
+        }
+        return down;
+    }
+
+    private void begin(String server, DryRunChanges withheld, Instant at) {
+        boolean removed = withheld.removed().containsKey(server);
+        String why = (removed ? withheld.removed() : withheld.lowered()).get(server);
+        if (why != null && !open.containsKey(server)) {
+            open.put(server, new ObservationAccumulator(removed ? Finding.UNCONFIRMED : Finding.SLOW, server, why, at));
+        }
+    }
+
+    private void end(Observation last) {
+        open.remove(last.server());
+        if (ended.size() < MAX_ENDED) {
+            ended.add(last);
+        }
+    }
+
+    /** Returns true if HAProxy may soon confirm a removal, so that a late reading would overstate Outrider's lead. */
+    synchronized boolean awaitsConfirmation() {
+        return open.values().stream()
+                .map(ObservationAccumulator::figures)
+                .anyMatch(one -> one.kind() == Finding.UNCONFIRMED && one.seconds() < CONFIRMATION.toSeconds());
+    }
+
+    /** Returns the observations that have ended and are not stored yet, and then the ongoing ones. */
+    public synchronized List<Observation> unstored() {
+        return Stream.concat(ended.stream(), open.values().stream().map(ObservationAccumulator::figures))
+                .toList();
+    }
+
+    /** Forgets the oldest of the ended observations. */
+    public synchronized void stored(int count) {
+        ended.subList(0, count).clear();
+    }
+}

@@ -1,0 +1,111 @@
+package org.bolabaden.outrider.apply.render;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.render.engine.Renderer;
+import org.bolabaden.outrider.apply.render.engine.ServiceFragmentCache;
+import org.bolabaden.outrider.apply.render.engine.TemplateException;
+import org.bolabaden.outrider.apply.render.model.ServiceModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModel;
+import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
+import org.bolabaden.outrider.apply.render.store.OutputRecord;
+import org.bolabaden.outrider.apply.render.store.RenderedOutput;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
+import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.support.files.FileContent;
+import org.bolabaden.outrider.support.observe.MemoizedResults;
+
+/**
+ * Renders the outputs, and renders no more of a built-in template than has changed. An unchanged model, as at most of
+ * the comparisons every ten seconds, is not rendered at all; otherwise only the services that differ are. Not
+ * thread-safe.
+ */
+final class RenderCache {
+    private final Renderer renderer;
+    private final Map<Template, Last> last = new HashMap<>();
+    private final Map<Template, Texts> texts = new HashMap<>();
+    private final Map<Template, Optional<FileContent>> files = new HashMap<>();
+
+    /** The last rendering of a template. Its text is that of the output file. */
+    private record Last(TemplateModel model, String fingerprint, String structure) {}
+
+    private record Texts(
+            ServiceFragmentCache whole,
+            ServiceFragmentCache structure,
+            MemoizedResults<String, ServiceModel> structures) {}
+
+    RenderCache(Renderer renderer) {
+        this.renderer = renderer;
+    }
+
+    /** Reads the template's output. An unchanged file keeps its object, so that its hash is not computed again. */
+    Optional<FileContent> onDisk(Template template) throws IOException {
+        Optional<FileContent> same =
+                files.getOrDefault(template, Optional.empty()).filter(known -> known.isIn(template.output()));
+        Optional<FileContent> now = same.isPresent() ? same : FileContent.read(template.output());
+        files.put(template, now);
+        return now;
+    }
+
+    /**
+     * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
+     * its includes may have been edited.
+     */
+    RenderedOutput of(Template template, TemplateModel model, OutputRecord record, Optional<FileContent> file)
+            throws TemplateException {
+        Last before = last.get(template);
+        if (before != null
+                && file.isPresent()
+                && file.get().fingerprint().equals(before.fingerprint)
+                && before.model.equals(model)) {
+            return new RenderedOutput(template, file.get().text(), before.fingerprint, before.structure);
+        }
+        RenderedOutput rendered = render(template, model, record);
+        if (template.isBuiltin()) {
+            last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
+        }
+        return rendered;
+    }
+
+    private RenderedOutput render(Template template, TemplateModel model, OutputRecord record)
+            throws TemplateException {
+        Texts kept = texts.computeIfAbsent(
+                template,
+                first -> new Texts(new ServiceFragmentCache(), new ServiceFragmentCache(), new MemoizedResults<>()));
+        String text = renderer.render(template.input(), model, kept.whole());
+        String fingerprint = FileContent.of(text).fingerprint();
+        boolean asBefore = record.written().equals(Optional.of(fingerprint));
+        Optional<String> known = asBefore ? record.structure() : Optional.empty();
+        String structure = known.or(() -> structure(template, model, kept)).orElse(fingerprint);
+        return new RenderedOutput(template, text, fingerprint, structure);
+    }
+
+    /**
+     * Returns a hash of the file's structure: its text without what HAProxy can change at run time, such as weights. It
+     * is empty if a user's template cannot be rendered without those parts; then every change counts as structural.
+     */
+    private Optional<String> structure(Template template, TemplateModel model, Texts kept) {
+        TemplateModel bare = TemplateModelBuilder.structureOf(model, kept.structures());
+        // The bare model has no servers, so its text does not show an edit of the template's line for a server.
+        String sources = template.isBuiltin() ? "" : renderer.sources(template.input());
+        try {
+            // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
+            // this hash, only the history and an event.
+            String shape = Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltin()
+                    ? Integer.toString(bare.hashCode())
+                    : renderer.render(template.input(), bare, kept.structure());
+            return Optional.of(FileContent.of(shape + sources).fingerprint());
+        } catch (TemplateException needsStates) {
+            return Optional.empty();
+        }
+    }
+
+    void retain(List<Template> templates) {
+        last.keySet().retainAll(templates);
+        texts.keySet().retainAll(templates);
+        files.keySet().retainAll(templates);
+    }
+}

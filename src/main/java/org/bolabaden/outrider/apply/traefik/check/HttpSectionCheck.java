@@ -1,0 +1,156 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.apply.traefik.check.Value.Entry;
+import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.Protocol;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+
+/**
+ * Checks the rules, references and URLs in a file's {@code http} section. A fault there disables a router or makes its
+ * requests fail.
+ */
+final class HttpSectionCheck {
+    private static final List<String> STRATEGIES = List.of("wrr", "p2c", "hrw", "leasttime");
+    private static final List<String> FIRST_STRATEGIES = STRATEGIES.subList(0, 2);
+    private static final TraefikVersion ALL_STRATEGIES = new TraefikVersion(3, 6, 0);
+    private static final Set<String> SCHEMES = Set.of("http", "https", "h2c");
+
+    private final Definitions definitions;
+    private final FileFindings findings;
+    private final UndefinedReferenceCheck references;
+    private final TraefikDialect dialect;
+
+    private HttpSectionCheck(Definitions definitions, TraefikDialect dialect, FileFindings findings) {
+        this.dialect = dialect;
+        this.definitions = definitions;
+        this.findings = findings;
+        this.references = new UndefinedReferenceCheck(definitions, findings);
+    }
+
+    static void check(
+            DynamicConfigFile file,
+            Definitions definitions,
+            Set<String> parents,
+            TraefikDialect dialect,
+            FileFindings findings) {
+        HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, findings);
+        each(file, Kind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
+        each(file, Kind.HTTP_SERVICE, check::service);
+        each(file, Kind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, findings)::check);
+    }
+
+    /** Checks one named definition. */
+    interface Check {
+        void check(String name, int line, Table table);
+    }
+
+    /** Checks each definition of a kind. A definition without any key counts as an empty mapping. */
+    static void each(DynamicConfigFile file, Kind kind, Check check) {
+        file.defined(kind).forEach((name, entry) -> check.check(name, entry.line(), tableOf(entry)));
+    }
+
+    private static Table tableOf(Entry entry) {
+        return entry.value() instanceof Table table ? table : new Table(entry.line(), Map.of());
+    }
+
+    private void router(String name, int line, Table router, Set<String> parents) {
+        String what = "router '" + name + "'";
+        router.scalar("rule")
+                .filter(rule -> !rule.text().isBlank())
+                .ifPresentOrElse(rule -> rule(what, router, rule), () -> findings.add(line, what + " has no rule"));
+        if (router.scalar("service").isEmpty() && !parents.contains(name)) {
+            findings.add(line, what + " has no service");
+        }
+        references.one(what, router, "service", Kind.HTTP_SERVICE);
+        references.all(what, router, "middlewares", Kind.HTTP_MIDDLEWARE);
+        references.all(what, router, "parentRefs", Kind.HTTP_ROUTER);
+        router.table("tls").ifPresent(tls -> references.one(what, tls, "options", Kind.TLS_OPTIONS));
+    }
+
+    private void rule(String what, Table router, Scalar rule) {
+        if (router.scalar("ruleSyntax")
+                .map(Scalar::text)
+                .orElse(dialect.oldRules() ? "v2" : "v3")
+                .equals("v2")) {
+            return;
+        }
+        Rule.fault(rule.text(), Protocol.HTTP)
+                .ifPresent(fault -> findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
+    }
+
+    private void service(String name, int line, Table service) {
+        String what = "service '" + name + "'";
+        references.all(what, service, "middlewares", Kind.HTTP_MIDDLEWARE);
+        long types = service.entries().keySet().stream()
+                .filter(key -> !key.equalsIgnoreCase("middlewares"))
+                .count();
+        if (types != 1) {
+            findings.add(
+                    line,
+                    what + " has " + types
+                            + " types, expected one of loadBalancer, weighted, failover, mirroring,"
+                            + " highestRandomWeight");
+            return;
+        }
+        service.table("loadBalancer").ifPresent(balancer -> loadBalancer(what, line, balancer));
+        for (ServiceChildren.Child child : ServiceChildren.of(service)) {
+            references.resolve(what, child.name(), Kind.HTTP_SERVICE);
+        }
+        if (service.table("loadBalancer").isEmpty()
+                && ServiceChildren.of(service).isEmpty()) {
+            findings.add(line, what + " has no service to send requests to");
+        }
+        new ServiceChildren(definitions).faults(name, service).forEach(fault -> findings.add(line, what + " " + fault));
+    }
+
+    private void loadBalancer(String what, int line, Table balancer) {
+        List<Table> servers = balancer.tables("servers");
+        if (servers.isEmpty() && !isHostWithoutContainer(balancer)) {
+            findings.add(line, what + " has no servers");
+        }
+        for (Table server : servers) {
+            server.scalar("url")
+                    .ifPresentOrElse(
+                            url -> url(what, url), () -> findings.add(server.line(), what + ": a server has no url"));
+        }
+        List<String> strategies = dialect.version().isAtLeast(ALL_STRATEGIES) ? STRATEGIES : FIRST_STRATEGIES;
+        balancer.scalar("strategy")
+                .filter(strategy -> !strategies.contains(strategy.text()))
+                .ifPresent(strategy -> findings.add(
+                        strategy.line(),
+                        what + ": strategy is " + strategy.shown() + ", expected " + String.join(" or ", strategies)));
+        references.one(what, balancer, "serversTransport", Kind.HTTP_TRANSPORT);
+    }
+
+    /**
+     * Returns true if the load balancer is empty on purpose, to answer 503 for a discovered host whose containers are
+     * gone. In any other service an empty list of servers is a mistake.
+     */
+    private static boolean isHostWithoutContainer(Table balancer) {
+        return balancer.get("servers").isPresent()
+                && balancer.list("servers").isEmpty()
+                && balancer.scalar("serversTransport")
+                        .filter(transport -> transport.text().equals(":hosts"))
+                        .isPresent();
+    }
+
+    private void url(String what, Scalar url) {
+        try {
+            URI uri = new URI(url.text());
+            if (uri.getScheme() != null && SCHEMES.contains(uri.getScheme()) && uri.getRawAuthority() != null) {
+                return;
+            }
+        } catch (URISyntaxException wrong) {
+            // A URL that cannot be parsed is reported below, like any other wrong URL.
+        }
+        findings.add(url.line(), what + ": url is " + url.shown() + ", expected a URL such as http://10.8.0.1:8080");
+    }
+}

@@ -1,0 +1,92 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.traefik.check.Value.Entry;
+import org.bolabaden.outrider.apply.traefik.check.Value.Items;
+import org.bolabaden.outrider.apply.traefik.check.Value.Nothing;
+import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.config.registry.yaml.ParserMessages;
+import org.bolabaden.outrider.config.registry.yaml.YamlComposer;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
+record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<Value> {
+    // A service takes some 100 YAML values, so this limit has room for the largest registry.
+    private static final int MAX_VALUES = 1_000_000;
+
+    /**
+     * Returns the file's top-level mapping, which has no entries for a blank file. If the file cannot be read, adds the
+     * reason to the findings and returns empty.
+     */
+    static Optional<Table> read(String text, FileFindings findings) {
+        try {
+            Value root = new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
+                    .document()
+                    .orElse(new Nothing(1));
+            if (root instanceof Items || root instanceof Scalar) {
+                findings.add(root.line(), "is " + root.shown() + ", expected a mapping with http, tcp, udp or tls");
+                return Optional.empty();
+            }
+            return Optional.of(root instanceof Table table ? table : new Table(1, Map.of()));
+        } catch (YamlComposer.RefusedException refused) {
+            findings.add(line(refused), refused.getProblem());
+        } catch (MarkedYamlEngineException malformed) {
+            findings.add(line(malformed), "not valid YAML: " + ParserMessages.of(malformed.getProblem()));
+        } catch (YamlEngineException malformed) {
+            findings.add(1, "not valid YAML: " + ParserMessages.of(String.valueOf(malformed.getMessage())));
+        }
+        return Optional.empty();
+    }
+
+    private static int line(MarkedYamlEngineException mistake) {
+        return 1
+                + mistake.getProblemMark()
+                        .or(mistake::getContextMark)
+                        .map(Mark::getLine)
+                        .orElse(0);
+    }
+
+    @Override
+    public Value scalar(Mark at, String text, Tag tag) {
+        return tag.equals(Tag.NULL) ? new Nothing(at.getLine() + 1) : new Scalar(at.getLine() + 1, text);
+    }
+
+    @Override
+    public Value sequence(Mark at, List<Value> items, Tag tag) {
+        return new Items(at.getLine() + 1, items);
+    }
+
+    @Override
+    public Value mapping(Mark at, List<YamlComposer.Pair<Value>> pairs, List<Value> merged, Tag tag) {
+        Map<String, Entry> entries = LinkedHashMap.newLinkedHashMap(pairs.size());
+        for (YamlComposer.Pair<Value> pair : pairs) {
+            if (!(pair.key() instanceof Scalar key)) {
+                findings.add(pair.key().line(), "a key is not text, expected a name");
+            } else if (!pair.named()) {
+                findings.add(key.line(), "the key " + key.shown() + " is not text: put it in quotes");
+            } else if (entries.putIfAbsent(key.text(), new Entry(key.line(), pair.value())) != null) {
+                findings.add(key.line(), "duplicate key " + key.shown());
+            }
+        }
+        merged.forEach(value -> merge(value, entries));
+        return new Table(at.getLine() + 1, entries);
+    }
+
+    /** A mapping's own keys win over the keys that it merges with {@code <<}. */
+    private void merge(Value value, Map<String, Entry> into) {
+        switch (value) {
+            case Table table -> table.entries().forEach(into::putIfAbsent);
+            case Items items -> items.values().forEach(item -> merge(item, into));
+            case Scalar scalar -> findings.add(scalar.line(), "'<<' merges a mapping, not " + scalar.shown());
+            case Nothing nothing -> findings.add(nothing.line(), "'<<' merges a mapping, not nothing");
+        }
+    }
+}

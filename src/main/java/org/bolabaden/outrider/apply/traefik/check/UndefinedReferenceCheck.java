@@ -1,0 +1,24 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+
+/** Reports references to elements that are not defined. */
+record UndefinedReferenceCheck(Definitions definitions, FileFindings findings) {
+    /** Checks the reference in a key, if the key is set. */
+    void one(String what, Table table, String key, Kind kind) {
+        table.scalar(key).filter(name -> !name.text().isEmpty()).ifPresent(name -> resolve(what, name, kind));
+    }
+
+    /** Checks each reference in a key's list. */
+    void all(String what, Table table, String key, Kind kind) {
+        table.scalars(key).forEach(name -> resolve(what, name, kind));
+    }
+
+    void resolve(String what, Scalar name, Kind kind) {
+        if (!definitions.exists(kind, name.text())) {
+            findings.add(name.line(), what + ": there is no " + kind.noun() + " " + name.shown());
+        }
+    }
+}

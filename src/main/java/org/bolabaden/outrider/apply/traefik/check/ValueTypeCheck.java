@@ -1,0 +1,158 @@
+package org.bolabaden.outrider.apply.traefik.check;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.apply.traefik.check.Value.Items;
+import org.bolabaden.outrider.apply.traefik.check.Value.Nothing;
+import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigValueType;
+import org.bolabaden.outrider.fleet.traefik.model.DynamicConfigSchema;
+import org.bolabaden.outrider.support.observe.QuotableText;
+
+/**
+ * Compares a value with its expected shape. Each finding would make Traefik drop the whole provider, or misread the
+ * value. The path of a value is turned into text only when there is a finding.
+ */
+record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
+    private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]{1,19}");
+    /** The syntax of Go's durations; a bare number is seconds. */
+    private static final Pattern DURATION =
+            Pattern.compile("[-+]?([0-9]+|0|(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+)");
+
+    private static final Set<String> BOOLEANS =
+            Set.of("1", "t", "T", "TRUE", "true", "True", "0", "f", "F", "FALSE", "false", "False");
+    // Traefik ignores unknown top-level keys, and those with this prefix are the usual place for YAML anchors.
+    private static final String EXTENSION = "x-";
+
+    /** Reports every value of a file that does not have the shape which this release of Traefik expects. */
+    static void check(Table file, TraefikVersion version, FileFindings findings) {
+        ValueTypeCheck check = new ValueTypeCheck(version, findings);
+        file.entries().forEach((key, entry) -> {
+            if (!key.startsWith(EXTENSION)) {
+                check.key(DynamicConfigSchema.FILE, () -> "", key, entry);
+            }
+        });
+    }
+
+    private void check(ConfigValueType shape, Supplier<String> path, int line, Value value) {
+        switch (shape) {
+            case ConfigValueType.Mapping mapping -> mapping(mapping, path, line, value);
+            case ConfigValueType.Named named -> named(named, path, line, value);
+            case ConfigValueType.Many many -> many(many, path, line, value);
+            case ConfigValueType.Plain plain -> plain(plain, path, line, value);
+            case ConfigValueType.Since since -> check(since.shape(), path, line, value);
+            case ConfigValueType.Any any -> {}
+        }
+    }
+
+    private void mapping(ConfigValueType.Mapping shape, Supplier<String> path, int line, Value value) {
+        switch (value) {
+            case Nothing nothing -> {}
+            case Table table
+            when table.entries().isEmpty() && !shape.mayBeEmpty() ->
+                findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
+            case Table table -> table.entries().forEach((key, entry) -> key(shape, path, key, entry));
+            case Scalar scalar when shape.mayBeEmpty() && BOOLEANS.contains(scalar.text()) -> {}
+            case Scalar scalar -> misfit(line, path, scalar, "a mapping");
+            case Items items -> misfit(line, path, items, "a mapping");
+        }
+    }
+
+    private void key(ConfigValueType.Mapping shape, Supplier<String> path, String key, Value.Entry entry) {
+        Supplier<String> full = () -> path.get().isEmpty() ? key : path.get() + "." + key;
+        ConfigValueType expected = shape.keys().get(key.toLowerCase(Locale.ROOT));
+
+        if (expected == null) {
+            findings.add(entry.line(), unknown(path.get(), key));
+        } else if (expected instanceof ConfigValueType.Since since && !version.isAtLeast(since.release())) {
+            findings.add(
+                    entry.line(),
+                    unknown(path.get(), key) + ": this key needs Traefik " + since.release() + ", but this node runs "
+                            + version);
+        } else {
+            check(expected, full, entry.line(), entry.value());
+        }
+    }
+
+    private static String unknown(String path, String key) {
+        return "unknown key" + (QuotableText.isKey(key) ? " '" + key + "'" : "")
+                + (path.isEmpty() ? "" : " in " + path);
+    }
+
+    private void named(ConfigValueType.Named shape, Supplier<String> path, int line, Value value) {
+        switch (value) {
+            case Nothing nothing -> {}
+            case Table table
+            when table.entries().isEmpty() ->
+                findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
+            case Table table ->
+                table.entries()
+                        .forEach((name, entry) -> each(
+                                shape.each(),
+                                () -> path.get() + "." + QuotableText.part(name),
+                                entry.line(),
+                                entry.value()));
+            case Scalar scalar -> misfit(line, path, scalar, "a mapping from names");
+            case Items items -> misfit(line, path, items, "a mapping from names");
+        }
+    }
+
+    /** Checks a named definition or a list item, which may be an empty mapping as far as the file's shape goes. */
+    private void each(ConfigValueType shape, Supplier<String> path, int line, Value value) {
+        check(shape instanceof ConfigValueType.Mapping mapping ? mapping.orEmpty() : shape, path, line, value);
+    }
+
+    private void many(ConfigValueType.Many shape, Supplier<String> path, int line, Value value) {
+        switch (value) {
+            case Nothing nothing -> {}
+            case Items items -> {
+                for (int i = 0; i < items.values().size(); i++) {
+                    Value item = items.values().get(i);
+                    int index = i;
+                    Supplier<String> which = () -> path.get() + "[" + index + "]";
+                    if (item instanceof Table) {
+                        each(shape.each(), which, item.line(), item);
+                    } else {
+                        misfit(item.line(), which, item, "a mapping");
+                    }
+                }
+            }
+            case Scalar scalar -> misfit(line, path, scalar, "a list of mappings");
+            case Table table -> misfit(line, path, table, "a list of mappings");
+        }
+    }
+
+    private void plain(ConfigValueType.Plain shape, Supplier<String> path, int line, Value value) {
+        switch (value) {
+            case Nothing nothing -> {}
+            case Scalar scalar when fits(shape, scalar.text()) -> {}
+            case Items items
+            when shape == ConfigValueType.Plain.TEXTS ->
+                items.values().forEach(item -> {
+                    if (!(item instanceof Scalar)) {
+                        misfit(item.line(), path, item, "a string in its list");
+                    }
+                });
+            case Scalar scalar -> misfit(line, path, scalar, shape.noun());
+            case Items items -> misfit(line, path, items, shape.noun());
+            case Table table -> misfit(line, path, table, shape.noun());
+        }
+    }
+
+    private static boolean fits(ConfigValueType.Plain shape, String text) {
+        return switch (shape) {
+            case TEXT, TEXTS -> true;
+            case WHOLE -> WHOLE.matcher(text).matches();
+            case TRUTH -> BOOLEANS.contains(text);
+            case DURATION -> DURATION.matcher(text).matches();
+        };
+    }
+
+    private void misfit(int line, Supplier<String> path, Value value, String expected) {
+        findings.add(line, path.get() + " is " + value.shown() + ", expected " + expected);
+    }
+}

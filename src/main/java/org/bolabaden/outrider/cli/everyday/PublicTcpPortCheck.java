@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.cli.everyday;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.apply.dns.PublicAddress;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+
+/** Warns if {@code haproxy.tcp_bind} makes the ports of all tcp services public, for {@code outrider lint}. */
+final class PublicTcpPortCheck {
+    private PublicTcpPortCheck() {}
+
+    static List<String> lines(NodeSettings settings, Registry registry) {
+        if (settings.templates().stream().noneMatch(template -> template.kind().equals("builtin:haproxy-tcp"))) {
+            return List.of();
+        }
+        return cause(settings, registry)
+                .map(
+                        cause -> "haproxy.tcp_bind: " + cause
+                                + ", so the port of every tcp service is public, also that of a database;"
+                                + " expected only private addresses. To open one port, use the label outrider.tcp.public, or 'public: true' in services.yaml")
+                .stream()
+                .toList();
+    }
+
+    private static Optional<String> cause(NodeSettings settings, Registry registry) {
+        TcpAddresses bound = settings.haproxy().tcpBind();
+        if (bound.equals(TcpAddresses.ALL)) {
+            return expectsPrivatePorts(settings, registry) ? Optional.of("is not set") : Optional.empty();
+        }
+        return bound.addresses().stream()
+                .filter(address -> address.isAnyLocalAddress() || PublicAddress.isPublic(address))
+                .findFirst()
+                .map(address -> address.isAnyLocalAddress()
+                        ? "covers all addresses"
+                        : "has the public address " + address.getHostAddress());
+    }
+
+    /** A plain load balancer is meant to listen at all addresses. A node whose ports come from labels, or that marks some as public, is not. */
+    private static boolean expectsPrivatePorts(NodeSettings settings, Registry registry) {
+        return settings.discovery().flatMap(discovery -> discovery.docker()).isPresent()
+                || registry.services().values().stream().anyMatch(Service::hasPublicPort);
+    }
+}

@@ -1,0 +1,198 @@
+package org.bolabaden.outrider.cli.importing.traefik;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
+import org.bolabaden.outrider.config.registry.yaml.DurationText;
+import org.bolabaden.outrider.fleet.traefik.model.Middleware;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
+
+/**
+ * Converts Traefik's middlewares into keys of services.yaml. If a middleware cannot be converted and may keep visitors
+ * out, the imported service refuses all clients.
+ */
+final class MiddlewareConverter {
+    // The Traefik middleware types that the import can safely drop, since none of them keeps visitors out.
+    private static final Set<String> HARMLESS = Set.of("errors", "contenttype", "grpcweb", "circuitbreaker");
+    // The keys of services.yaml that refuse or redirect requests, in the order in which Traefik and HAProxy apply them.
+    private static final List<String> GATES =
+            List.of("allow", "rate_limit", "redirects", "basic_auth", "forward_auth", "max_body");
+    private static final Pattern MOVED_HOST =
+            Pattern.compile("\\^?https\\??://([a-z0-9.-]+)/\\(\\.\\*\\)\\$? (https?://[^$ ]+)/\\$\\{?1}?");
+
+    private final AuthMiddlewareConverter logins;
+    private final ServiceDraft draft;
+
+    MiddlewareConverter(MergedTraefikSources setUp, ServiceDraft draft) {
+        this.logins = new AuthMiddlewareConverter(setUp, draft);
+        this.draft = draft;
+    }
+
+    /** Returns true if the middleware redirects plain HTTP to port 443, and lets HTTPS pass. */
+    static boolean sendsToHttps(Middleware middleware) {
+        return middleware.type().equals("redirectscheme")
+                && middleware.settings().at("scheme").text().equals("https")
+                && middleware.settings().at("port").text().matches("|443");
+    }
+
+    /** Converts the middlewares, given in the order in which a request passes them. */
+    void say(List<Middleware> middlewares) {
+        for (Middleware one : middlewares.stream().distinct().toList()) {
+            UnreadKeys keys = new UnreadKeys(one.settings());
+            String name = one.name().replaceFirst("@(file|docker)$", "");
+            if (convert(one, name, keys)) {
+                keys.rest().forEach(key -> draft.close(key + " of the middleware " + name));
+            } else {
+                keep(one, name);
+            }
+            one.unknownKeys().forEach(key -> draft.close(key + " of the middleware " + name));
+        }
+        List<String> gates = new ArrayList<>(new TraefikConfigTree(draft.keys).keys());
+        gates.retainAll(GATES);
+        if (!gates.equals(
+                gates.stream().sorted(Comparator.comparing(GATES::indexOf)).toList())) {
+            draft.lacks(
+                    "the order of its middlewares; if two middlewares refuse a request, the other one may answer now");
+        }
+    }
+
+    private void keep(Middleware one, String name) {
+        boolean inFile = !draft.isTcp() && one.name().matches("[A-Za-z0-9._-]+@file");
+        if (inFile) {
+            draft.list("middlewares", List.of(one.name()));
+            draft.notes.add(
+                    "keep the middleware " + name + " defined in Traefik: only Traefik applies it, HAProxy does not");
+        }
+        if (!HARMLESS.contains(one.type())) {
+            draft.close("the middleware " + name + " ("
+                    + (one.definition().exists() ? one.type() : "not defined in the imported configuration") + ")");
+        } else if (!inFile) {
+            draft.lacks(name + "; define this middleware in Traefik's file provider, and list it under 'middlewares'");
+        }
+    }
+
+    private boolean convert(Middleware one, String name, UnreadKeys keys) {
+        if (one.type().matches("ipallowlist|ipwhitelist")) {
+            return logins.allow(name, keys);
+        }
+        return !draft.isTcp()
+                && switch (one.type()) {
+                    case "retry" -> {
+                        // Traefik's retry middleware needs no key in services.yaml: Outrider configures retries for
+                        // every service in both proxies.
+                        keys.harmless("attempts initialInterval");
+                        keys.dropped(
+                                        "timeout status maxRequestBodyBytes disableRetryOnNetworkError retryNonIdempotentMethod")
+                                .forEach(key -> draft.lacks(key + " of " + name));
+                        yield true;
+                    }
+                    case "redirectscheme" -> {
+                        keys.harmless("scheme port permanent");
+                        yield sendsToHttps(one);
+                    }
+                    case "compress" -> {
+                        keys.dropped(
+                                        "excludedContentTypes includedContentTypes minResponseBodyBytes defaultEncoding encodings")
+                                .forEach(key -> draft.lacks(key + " of " + name));
+                        draft.keys.put("compress", true);
+                        yield true;
+                    }
+                    case "basicauth" -> !draft.keys.has("basic_auth") && logins.login(one, name, keys);
+                    case "forwardauth" -> !draft.keys.has("forward_auth") && logins.ask(name, keys);
+                    case "ratelimit" -> !draft.keys.has("rate_limit") && limit(keys);
+                    case "buffering" -> !draft.keys.has("max_body") && bound(name, keys);
+                    case "stripprefix" -> !draft.keys.has("strip_path") && strip(keys);
+                    case "headers" -> new HeadersConverter(name, keys, draft).say();
+                    case "redirectregex" -> redirect(keys);
+                    default -> false;
+                };
+    }
+
+    /**
+     * Converts a rate limit. Outrider's limit lets all requests of a period come at once, so the period is made as long
+     * as the burst needs.
+     */
+    private boolean limit(UnreadKeys keys) {
+        long average = whole(keys.take("average"), 0);
+        TraefikConfigTree period = keys.take("period");
+        long seconds = DurationText.parse(period.text())
+                .map(time -> time.toNanosPart() == 0 ? time.toSeconds() : 0)
+                .orElse(whole(period, 1));
+        long burst = Math.max(1, keys.take("burst").node().asInt());
+        if (average > 0 && seconds > 0) {
+            long times = Math.ceilDiv(burst, average);
+            draft.keys.put("rate_limit", average * times + "/" + seconds * times + "s");
+            if (average * times != burst) {
+                draft.notes.add("rate_limit keeps the average rate, but allows a burst of " + average * times
+                        + " requests instead of " + burst);
+            }
+        }
+        return average == 0 || (average > 0 && seconds > 0);
+    }
+
+    /**
+     * Returns the key's whole number, or {@code absent} without the key. Any other value gives -1, which makes the
+     * imported service refuse all clients.
+     */
+    private static long whole(TraefikConfigTree key, long absent) {
+        if (!key.exists()) {
+            return absent;
+        }
+        return key.text().matches("[0-9]{1,12}") ? Long.parseLong(key.text()) : -1;
+    }
+
+    /** Converts a limit on the body's size. It is rounded down, so that no larger body gets through. */
+    private boolean bound(String name, UnreadKeys keys) {
+        long bytes = whole(keys.take("maxRequestBodyBytes"), 0);
+        keys.harmless("memRequestBodyBytes memResponseBodyBytes");
+        keys.dropped("retryExpression").forEach(key -> draft.lacks(key + " of " + name));
+        if (bytes >= 1_000) {
+            draft.keys.put("max_body", bytes % 1_000_000 == 0 ? bytes / 1_000_000 + "MB" : bytes / 1_000 + "kB");
+            if (bytes % 1_000 != 0) {
+                draft.notes.add("max_body is rounded down from " + bytes + " bytes");
+            }
+        }
+        return bytes == 0 || bytes >= 1_000;
+    }
+
+    /**
+     * Converts stripPrefix if the result is the same: Traefik strips the first prefix that fits, and Outrider the
+     * longest.
+     */
+    private boolean strip(UnreadKeys keys) {
+        keys.harmless("forceSlash");
+        List<String> prefixes = keys.take("prefixes").texts().stream()
+                .map(path -> path.replaceFirst("/$", ""))
+                .toList();
+        boolean fits = !draft.reach.paths().isEmpty()
+                && prefixes.containsAll(draft.reach.paths())
+                && draft.reach.paths().stream()
+                        .allMatch(path -> prefixes.stream()
+                                .filter(other -> other.startsWith(path) || path.startsWith(other))
+                                .allMatch(path::equals));
+        if (fits) {
+            draft.keys.put("strip_path", true);
+        }
+        return fits;
+    }
+
+    private boolean redirect(UnreadKeys keys) {
+        Matcher moved = MOVED_HOST.matcher(keys.take("regex").text().replace("\\.", ".") + " "
+                + keys.take("replacement").text());
+        boolean fits = moved.matches()
+                && draft.reach.paths().isEmpty()
+                && draft.reach.hosts().indexOf(moved.group(1)) > 0
+                && !draft.keys.path("redirects").has(moved.group(1));
+        if (fits) {
+            draft.mapping("redirects").put(moved.group(1), moved.group(2));
+            if (!keys.take("permanent").exists()) {
+                draft.notes.add("the redirect of " + moved.group(1) + " was temporary, and is permanent now");
+            }
+        }
+        return fits;
+    }
+}

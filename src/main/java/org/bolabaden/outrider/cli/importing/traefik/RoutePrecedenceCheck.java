@@ -1,0 +1,202 @@
+package org.bolabaden.outrider.cli.importing.traefik;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.fleet.traefik.model.Rule.Answer;
+
+/**
+ * Compares which router or service gets a request before and after the import. Traefik asks its routers by priority;
+ * Outrider takes the closest host and the longest path, by whole segments, and lacks the routers that were left out.
+ * Where a service would get a request that another router refused, or that no router took, the service is made to
+ * refuse all clients. Any other difference is a comment.
+ */
+final class RoutePrecedenceCheck {
+    private record Claim(Route route, HostPattern host, String path) {}
+
+    private static final Comparator<Claim> CLOSEST_FIRST =
+            Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
+
+    /**
+     * The pending changes to the imported services. They are applied at the end, so that making one service refuse all
+     * clients does not do the same to the next.
+     */
+    private final List<Runnable> remarks = new ArrayList<>();
+
+    private final Set<List<Object>> remarked = new HashSet<>();
+
+    private RoutePrecedenceCheck() {}
+
+    /**
+     * Finds the requests that would go elsewhere after the import. The services concerned get a comment, or are made to
+     * refuse all clients.
+     */
+    static void compare(List<Route> routes) {
+        RoutePrecedenceCheck order = new RoutePrecedenceCheck();
+        List<Route> byPriority = routes.stream()
+                .sorted(Comparator.comparingLong(Route::priority).reversed())
+                .toList();
+        for (String host : TraefikSampleRequests.hosts(routes)) {
+            List<Claim> claims = routes.stream()
+                    .flatMap(route -> claims(route, host))
+                    .sorted(CLOSEST_FIRST)
+                    .toList();
+            List<Route> near = byPriority.stream()
+                    .filter(route -> route.rule().mayTake(host)
+                            || route.rule().takesUnnamedHosts()
+                            || claims.stream().anyMatch(claim -> claim.route.equals(route)))
+                    .toList();
+            TraefikSampleRequests.paths(near).forEach(path -> order.compare(near, claims, host, path));
+        }
+        order.remarks.forEach(Runnable::run);
+    }
+
+    private static Stream<Claim> claims(Route route, String host) {
+        RuleHosts reach = route.draft().reach;
+        return reach.hosts().stream()
+                .map(HostPattern::new)
+                .filter(pattern -> route.isImported() && pattern.takes(host))
+                .flatMap(pattern -> (reach.paths().isEmpty() ? Stream.of("") : reach.paths().stream())
+                        .map(path -> new Claim(route, pattern, path)));
+    }
+
+    private void compare(List<Route> near, List<Claim> claims, String host, String path) {
+        Optional<Route> ours = claims.stream()
+                .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
+                .map(Claim::route)
+                .findFirst();
+        // Check the routing before and after the import for the closest http service and for every matching tcp
+        // service, since each tcp service gets a port of its own.
+        Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(Route::isTcp))
+                .forEach(service -> served(service, near, host, path));
+        for (Route route : near) {
+            if (route.isImported()
+                    && !route.isTcp()
+                    && !ours.equals(Optional.of(route))
+                    && takers(near, route.entrances().getFirst(), route, host, path)
+                            .contains(route)) {
+                String place = place(host, path);
+                once(
+                        route,
+                        "lost",
+                        () -> route.draft()
+                                .notes
+                                .add("its Traefik router also matched requests such as " + place + ", which "
+                                        + ours.map(other -> "now go to " + other.name())
+                                                .orElse("now match no service")));
+            }
+        }
+    }
+
+    private void served(Route ours, List<Route> near, String host, String path) {
+        List<Route> takers = takers(near, ours.entrances().getFirst(), ours, host, path);
+        boolean taken = takers.stream().anyMatch(one -> TraefikSampleRequests.answer(one, host, path) == Answer.YES);
+        String place = place(host, path);
+        if (!taken) {
+            untaken(ours, host, path);
+        }
+        for (Route other : takers) {
+            boolean replica = other.router().name().equals(ours.router().name());
+            if (other.equals(ours) || (replica && other.rule().equals(ours.rule()) && !other.asksMoreThan(ours))) {
+                continue;
+            }
+            if (other.asksMoreThan(ours) || (!other.isImported() && !other.sharesServers(ours))) {
+                if (!redirectSlash(ours, host, path)) {
+                    once(
+                            ours,
+                            other,
+                            () -> ours.draft()
+                                    .close("the access control that " + other.name() + " applies to " + place));
+                }
+            } else if (!other.sharesServers(ours) || !other.draft().keys.equals(ours.draft().keys)) {
+                once(
+                        ours,
+                        List.of(other),
+                        () -> ours.draft()
+                                .notes
+                                .add("it now gets requests such as " + place + ", which went to " + other.name()));
+            }
+        }
+    }
+
+    private void untaken(Route ours, String host, String path) {
+        if (!redirectSlash(ours, host, path)) {
+            once(
+                    ours,
+                    "wider",
+                    () -> ours.draft()
+                            .close("its rule, which does not match all requests such as " + place(host, path)));
+        }
+    }
+
+    /**
+     * Adds a redirect from /docs to /docs/ for a rule such as PathPrefix(`/docs/`), and returns true if one is needed.
+     * The imported {@code paths: [/docs]} would otherwise pass /docs to the backend, which Traefik did not.
+     */
+    private boolean redirectSlash(Route ours, String host, String path) {
+        boolean fits = ours.draft().reach.paths().contains(path)
+                && TraefikSampleRequests.answer(ours, host, path) == Answer.NO
+                && TraefikSampleRequests.answer(ours, host, path + "/") == Answer.YES;
+        if (fits) {
+            once(ours, path, () -> {
+                ours.draft().mapping("redirects").put(path, path + "/");
+                ours.draft()
+                        .notes
+                        .add("its Traefik rule did not match " + path + ", which is now redirected to " + path + "/");
+            });
+        }
+        return fits;
+    }
+
+    /**
+     * Returns the routers that may get the request at that entry point, by falling priority. The list ends at the
+     * priority of the first router that certainly takes it.
+     */
+    private static List<Route> takers(
+            List<Route> byPriority, RouterEntryPoint entrance, Route like, String host, String path) {
+        List<Route> takers = new ArrayList<>();
+        long lowest = Long.MIN_VALUE;
+        for (Route route : byPriority) {
+            Answer answer = route.entrances().stream().anyMatch(entrance::isSame)
+                    ? TraefikSampleRequests.answer(route, host, path)
+                    : Answer.NO;
+            if (answer == Answer.NO) {
+                continue;
+            }
+            if (route.isTcp() != like.isTcp()) {
+                // Priorities do not apply between TCP and HTTP routers: Traefik gives the connection to the TCP router,
+                // unless an HTTPS router names the host.
+                if (route.isTcp()
+                        && (!entrance.tls()
+                                || (!like.rule().hosts().contains(host)
+                                        && !route.rule().hosts().isEmpty()))) {
+                    takers.add(route);
+                }
+            } else if (route.priority() >= lowest) {
+                takers.add(route);
+                // Rule out routers of lower priority only if this one was fully converted. Otherwise it may be invalid,
+                // and Traefik may have used the next one.
+                boolean works = route.isImported() && !route.draft().isClosed();
+                lowest = answer == Answer.YES && works ? route.priority() : lowest;
+            }
+        }
+        return takers;
+    }
+
+    private void once(Route route, Object about, Runnable remark) {
+        if (remarked.add(List.of(route.draft(), about))) {
+            remarks.add(remark);
+        }
+    }
+
+    private static String place(String host, String path) {
+        return TraefikSampleRequests.shown(host)
+                + path.replaceFirst("/~$", "/x").replaceFirst("~$", ".x");
+    }
+}

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.cli.offline;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.probe.ProbeSettings;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.sidecar.ProbeDefaults;
+
+/** Checks backends once, all at the same time, without a sidecar. */
+public final class OneShotHealthCheck {
+    // The wait covers the longest timeout that a check may have, and some time to report the result.
+    private static final Duration LONGEST = Duration.ofSeconds(65);
+
+    private OneShotHealthCheck() {}
+
+    /**
+     * Checks the backends and returns the results in the same order.
+     *
+     * @throws TimeoutException when a check does not end, which should never happen
+     */
+    public static Map<Backend, ProbeResult> check(
+            LoadedConfiguration configured, List<Backend> backends, PrintWriter err)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        ProbeSettings settings = ProbeDefaults.settings(
+                configured.settings().node(),
+                configured::registry,
+                backends.size(),
+                AllowedAddressPolicy.of(configured::settings, configured::registry));
+        try (ProbeEngine engine = ProbeEngine.start(
+                settings,
+                (backend, result) -> backend.check().schedule().interval(),
+                event -> err.println(
+                        event.name() + event.reason().map(why -> ": " + why).orElse("")))) {
+            Map<Backend, CompletionStage<ProbeResult>> running = new LinkedHashMap<>();
+            backends.forEach(backend -> running.put(backend, engine.probeOnce(backend)));
+            Map<Backend, ProbeResult> results = new LinkedHashMap<>();
+            for (Map.Entry<Backend, CompletionStage<ProbeResult>> entry : running.entrySet()) {
+                results.put(
+                        entry.getKey(),
+                        entry.getValue().toCompletableFuture().get(LONGEST.toSeconds(), TimeUnit.SECONDS));
+            }
+            return results;
+        }
+    }
+}

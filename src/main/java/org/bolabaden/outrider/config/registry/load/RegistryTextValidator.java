@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.config.registry.load;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
+import org.bolabaden.outrider.config.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.FileContext;
+import org.bolabaden.outrider.config.registry.yaml.SourceFile;
+import org.bolabaden.outrider.config.registry.yaml.YamlReader;
+
+/** Checks a text for services.yaml that is in no file yet. */
+public final class RegistryTextValidator {
+    private RegistryTextValidator() {}
+
+    /**
+     * Returns the first mistake in a registry's text, or empty if there is none. Each key is checked by itself only.
+     */
+    public static Optional<String> mistake(String yaml) {
+        ErrorCollector mistakes = new ErrorCollector();
+        new YamlReader(mistakes, KnownKeys::has)
+                .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
+                .ifPresent(tree -> RegistrySchema.INCLUDED.decode(
+                        tree,
+                        new DecodeContext(mistakes, new FileContext(Path.of(""), KnownKeys::has, Optional.empty()))));
+        return mistakes.sorted().stream().findFirst().map(ConfigurationError::message);
+    }
+}

@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.config.registry.load.common;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.yaml.ErrorHints;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+
+/** The schemas of keys whose value is a file's path. */
+public final class FilePathSchemas {
+    private static final int LONGEST = 4096;
+
+    /** Accepts any path, and leaves it as it is written. */
+    public static final ScalarSchema<Path> WRITTEN = ScalarSchema.text(
+                    "a file's path",
+                    "a path of 1 to " + LONGEST + " characters",
+                    text -> Optional.of(text)
+                            .filter(t -> !t.isBlank() && t.length() <= LONGEST && !ErrorHints.isForeignPath(t))
+                            .map(Path::of),
+                    schema -> schema.put("minLength", 1).put("maxLength", LONGEST))
+            .hinting(ErrorHints::path);
+
+    /** Accepts any path, and resolves a relative one against the configuration directory. */
+    public static final Schema<Path> FORM = resolved(WRITTEN);
+
+    /** Accepts only a path that can be written without quotes into a proxy's configuration. */
+    public static final Schema<Path> PLAIN_FORM = resolved(ScalarSchemas.matching(
+                    "a path that a proxy's configuration can hold",
+                    "letters, digits and any of / . _ - + @ : , =",
+                    "[A-Za-z0-9/._+@:,=-]{1,1024}")
+            .onlyIf(text -> !ErrorHints.isForeignPath(text))
+            .hinting(ErrorHints::path)
+            .map(Path::of));
+
+    private FilePathSchemas() {}
+
+    public static Schema<Path> resolved(ScalarSchema<Path> written) {
+        return written.then((file, where) -> Optional.of(where.file().resolve(file.value())));
+    }
+
+    /** Returns an optional key whose value is a file's path. */
+    public static Key<Path> key(String name, String documentation) {
+        return Key.optional(name, FORM, documentation);
+    }
+
+    /**
+     * Returns an optional key for a file in the registry, which may name only files that {@code registry_may} allows.
+     */
+    public static Key<Path> limited(String name, String documentation) {
+        return Key.optional(name, LimitedSchema.file(FORM), documentation);
+    }
+}

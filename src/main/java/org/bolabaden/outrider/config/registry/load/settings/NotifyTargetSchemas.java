@@ -1,0 +1,207 @@
+package org.bolabaden.outrider.config.registry.load.settings;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
+import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
+import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
+import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Discord;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Email;
+import org.bolabaden.outrider.config.registry.settings.Receiver.MailTls;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Ntfy;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Slack;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Target;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Token;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Webhook;
+import org.bolabaden.outrider.config.registry.yaml.Fields;
+import org.bolabaden.outrider.config.registry.yaml.Key;
+import org.bolabaden.outrider.config.registry.yaml.ListSchema;
+import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
+import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
+import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.secret.Login;
+
+/** Describes the targets of {@code notify:}, with one schema for each kind. */
+final class NotifyTargetSchemas {
+    private static final int IMPLICIT_TLS_PORT = 465;
+    private static final Set<String> OURS =
+            Set.of("host", "connection", "content-length", "transfer-encoding", "content-type");
+    private static final Key<URI> URL = Key.optional(
+            "url",
+            ScalarSchema.text(
+                            "the URL of a receiver",
+                            "http:// or https:// with a host and a path, without user and fragment",
+                            text -> UrlSchemas.parse(text).filter(NotifyTargetSchemas::isWeb),
+                            schema -> schema.put("pattern", "^[hH][tT][tT][pP][sS]?://[^/@#]+(/[^#]*)?$")
+                                    .put("maxLength", UrlSchemas.LONGEST))
+                    .neverShown(),
+            "The URL to post to. Never shown.");
+    private static final Key<Path> URL_FILE =
+            FilePathSchemas.key("url_file", "File with the URL in its first line, instead of url.");
+    private static final List<List<Key<?>>> ONE_URL = List.of(List.of(URL), List.of(URL_FILE));
+    private static final Key<Path> TOKEN_FILE =
+            FilePathSchemas.key("token_file", "File with the token in its first line, sent as a bearer token.");
+    private static final Key<String> TOKEN_HEADER = Key.optional(
+            "token_header",
+            ScalarSchemas.matching(
+                            "the name of a header",
+                            "1 to 64 letters, digits and hyphens, and none that HTTP itself needs",
+                            "[A-Za-z0-9-]{1,64}")
+                    .onlyIf(name -> !OURS.contains(name.toLowerCase(Locale.ROOT))),
+            "The header that carries the bare token. Default: Authorization, as a bearer token.");
+    private static final Key<Path> SIGNATURE_FILE = FilePathSchemas.key(
+            "signature_file",
+            "File with the key that signs each body, in X-Outrider-Signature: sha256=HEX (HMAC-SHA256).");
+    private static final Key<Integer> PRIORITY = Key.optional(
+            "priority",
+            ScalarSchemas.wholeNumber("a priority", 1, 5),
+            "The priority of alerts. Default: 5 for errors, 4 for warnings. Recoveries have 3.");
+    private static final Key<List<String>> TAGS = Key.optional(
+            "tags",
+            new ListSchema<>(
+                    ScalarSchemas.matching(
+                            "a tag", "1 to 64 letters, digits, '_', '+' and '-'", "[A-Za-z0-9_+-]{1,64}"),
+                    0,
+                    "a list of tags"),
+            "More tags.");
+    private static final ScalarSchema<String> MAIL_ADDRESS = ScalarSchemas.matching(
+            "a mail address",
+            "an address such as ops@example.org",
+            "[^\\s@<>\"(),;:\\\\\\[\\]]{1,64}@[A-Za-z0-9.-]{1,253}");
+    private static final Key<Endpoint> SERVER =
+            Key.required("server", ScalarSchemas.ENDPOINT, "The mail server and its port.");
+    private static final Key<MailTls> TLS = Key.optional(
+            "tls",
+            ScalarSchemas.word("a way to TLS", MailTls.class),
+            "How the session is encrypted. Certificates are always verified. Default: tls on port 465, else starttls.");
+    private static final Key<String> USER = Key.optional(
+            "user",
+            ScalarSchemas.matching("a user's name", "1 to 256 characters without spaces", "[^\\s]{1,256}"),
+            "The user to log in as.");
+    private static final Key<Path> PASSWORD_FILE =
+            FilePathSchemas.key("password_file", "File with the user's password in its first line.");
+    private static final Key<String> FROM = Key.required("from", MAIL_ADDRESS, "The sender.");
+    private static final Key<List<String>> TO = Key.required(
+            "to", new ListSchema<>(MAIL_ADDRESS, 1, "a list such as [ops@example.org]"), "The recipients.");
+
+    private static final Key<Path> OWN_TOKEN =
+            Key.required("token_file", FilePathSchemas.FORM, "File with the token of the bot or application.");
+    private static final String CHATS = "-?[0-9]{1,20}|@[A-Za-z0-9_]{4,32}";
+    private static final Key<String> CHAT = Key.required(
+            "chat",
+            new ScalarSchema<>(
+                    "a chat of Telegram",
+                    "its number, or \"@name\" of a channel",
+                    Set.of(Scalar.Type.TEXT, Scalar.Type.NUMBER),
+                    text -> Optional.of(text).filter(chat -> chat.matches(CHATS)),
+                    schema -> schema.put("pattern", "^(" + CHATS + ")$")
+                            .putArray("type")
+                            .add("string")
+                            .add("integer"),
+                    ScalarSchema.Repeated.AMOUNTS),
+            "Its number, or @name.");
+    private static final Key<String> ROOM = Key.required(
+            "room",
+            ScalarSchemas.matching("the ID of a room", "one such as \"!abc:example.org\", in quotes", "![!-~]{1,254}"),
+            "The room's ID. The user must have joined it.");
+
+    static final Schema<Target> WEBHOOK = MappingSchema.checked(
+                    "a mapping with url or url_file",
+                    List.of(URL, URL_FILE, TOKEN_FILE, TOKEN_HEADER, SIGNATURE_FILE),
+                    NotifyTargetSchemas::webhook)
+            .eitherOf(ONE_URL);
+    static final Schema<Target> NTFY = MappingSchema.<Target>checked(
+                    "a mapping such as {url: \"https://ntfy.sh/TOPIC\"}",
+                    List.of(URL, URL_FILE, PRIORITY, TAGS, TOKEN_FILE),
+                    fields -> address(fields)
+                            .map(url -> new Ntfy(url, fields.get(PRIORITY), fields.list(TAGS), fields.get(TOKEN_FILE))))
+            .eitherOf(ONE_URL);
+    static final Schema<Target> DISCORD = channel(Discord::new);
+    static final Schema<Target> SLACK = channel(Slack::new);
+    static final Schema<Target> EMAIL = MappingSchema.of(
+            "a mapping such as {server: \"mail.example.org:587\", from: outrider@example.org, to: [ops@example.org]}",
+            List.of(SERVER, TLS, USER, PASSWORD_FILE, FROM, TO),
+            NotifyTargetSchemas::email);
+
+    private NotifyTargetSchemas() {}
+
+    static Schema<Target> of(Receiver.Messenger service) {
+        return switch (service) {
+            case TELEGRAM ->
+                MappingSchema.of(
+                        "a mapping with token_file and chat",
+                        List.of(URL, OWN_TOKEN, CHAT),
+                        fields -> new Receiver.Channel(
+                                service,
+                                new Address.Written(fields.get(URL).orElse(URI.create("https://api.telegram.org"))),
+                                fields.get(OWN_TOKEN),
+                                fields.value(CHAT)));
+            case GOTIFY -> server(service, OWN_TOKEN, List.of());
+            case MATRIX -> server(service, OWN_TOKEN, List.of(ROOM));
+            case ALERTMANAGER -> server(service, TOKEN_FILE, List.of());
+            case MATTERMOST, APPRISE, TEAMS -> channel(url -> new Receiver.Channel(service, url, Optional.empty(), ""));
+        };
+    }
+
+    private static Schema<Target> server(Receiver.Messenger service, Key<Path> token, List<Key<String>> room) {
+        return MappingSchema.<Target>checked(
+                        "a mapping with url and token_file",
+                        Stream.<Key<?>>concat(Stream.of(URL, URL_FILE, token), room.stream())
+                                .toList(),
+                        fields -> address(fields)
+                                .map(url -> new Receiver.Channel(
+                                        service, url, fields.get(token), room.isEmpty() ? "" : fields.value(ROOM))))
+                .eitherOf(ONE_URL);
+    }
+
+    private static boolean isWeb(URI url) {
+        return "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
+    }
+
+    private static Schema<Target> channel(Function<Address, Target> at) {
+        return MappingSchema.checked(
+                        "a mapping with url or url_file",
+                        List.of(URL, URL_FILE),
+                        fields -> address(fields).map(at))
+                .eitherOf(ONE_URL);
+    }
+
+    private static Optional<Address> address(Fields fields) {
+        return fields.get(URL)
+                .<Address>map(Address.Written::new)
+                .or(() -> fields.get(URL_FILE).map(Address.InFile::new));
+    }
+
+    private static Optional<Target> webhook(Fields fields) {
+        Optional<Token> token = fields.get(TOKEN_FILE).map(file -> new Token(fields.get(TOKEN_HEADER), file));
+        if (fields.has(TOKEN_HEADER) && !fields.has(TOKEN_FILE)) {
+            fields.error("'token_file' is missing, expected the file with the token to send in that header");
+        }
+        return address(fields).map(url -> new Webhook(url, token, fields.get(SIGNATURE_FILE)));
+    }
+
+    private static Target email(Fields fields) {
+        if (fields.has(USER) != fields.has(PASSWORD_FILE)) {
+            fields.error("'" + (fields.has(USER) ? PASSWORD_FILE.name() : USER.name())
+                    + "' is missing, expected user and password_file together");
+        }
+        Endpoint server = fields.value(SERVER);
+        return new Email(
+                server,
+                fields.get(TLS).orElse(server.port() == IMPLICIT_TLS_PORT ? MailTls.TLS : MailTls.STARTTLS),
+                fields.get(USER)
+                        .flatMap(user -> fields.get(PASSWORD_FILE).map(file -> new Login(Optional.of(user), file))),
+                fields.value(FROM),
+                fields.value(TO));
+    }
+}

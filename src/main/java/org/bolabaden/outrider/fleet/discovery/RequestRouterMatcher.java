@@ -1,0 +1,179 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
+import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
+import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.observe.RuleRedactor;
+
+/**
+ * Finds the router that gets a request at this node, as Traefik does: the one with the highest priority whose rule takes it. Pure.
+ *
+ * @param home this node's routers that are not shared
+ */
+record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, ExplainedRequest request) {
+    /**
+     * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
+     */
+    private static final Comparator<Candidate> ORDER =
+            Comparator.comparingInt(Candidate::priority).reversed().thenComparing(Candidate::kind);
+
+    /**
+     * A router that may get the request, with the priority that it would have if all containers ran behind one Traefik.
+     */
+    record Candidate(Rule rule, int priority, CompetingRouter.Kind kind, boolean login, RequestDestination taker) {}
+
+    /**
+     * Returns the service or router that gets the request; empty if no router takes it. A router that takes it only
+     * from some addresses is named if no other takes it from all.
+     */
+    Optional<RequestDestination> taker() {
+        Optional<Candidate> first = Stream.of(Rule.Answer.YES, Rule.Answer.PERHAPS)
+                .flatMap(wanted -> request.schemes().stream()
+                        .flatMap(scheme -> candidates(scheme)
+                                .filter(one -> request.by(one.rule()) == wanted)
+                                .sorted(ORDER)))
+                .findFirst();
+        return ConfiguredClaim.of(state.files().registry(), request)
+                .filter(written -> first.filter(written::losesTo).isEmpty())
+                .<RequestDestination>map(
+                        written -> new OfService(written.service().name()))
+                .or(() -> first.map(Candidate::taker));
+    }
+
+    private Stream<Candidate> candidates(EdgeScheme scheme) {
+        return Stream.of(ownLabels(scheme), ofOtherNodes(scheme), refused(scheme), atHome(scheme), wide(scheme))
+                .flatMap(Function.identity());
+    }
+
+    private Stream<Candidate> ownLabels(EdgeScheme scheme) {
+        return own().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(label ->
+                        label.host().covers(request.host()) && label.gone().isEmpty())
+                .flatMap(label -> label.variant(scheme).stream()
+                        .map(variant -> new Candidate(
+                                Rule.asWritten(label.rule()),
+                                variant.priority(),
+                                CompetingRouter.Kind.LABEL,
+                                label.login(),
+                                takerOf(label))));
+    }
+
+    private RequestDestination takerOf(OfferedRoute label) {
+        // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
+        return shared().filter(
+                        route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
+                                .anyMatch(own -> own.key().equals(label.key())))
+                .<RequestDestination>map(route -> new OfService(route.name()))
+                .findFirst()
+                .orElseGet(() ->
+                        yours(label.router(), Rule.asWritten(label.rule()), "which serves this node's clients alone"));
+    }
+
+    private Stream<Candidate> ofOtherNodes(EdgeScheme scheme) {
+        return shared().filter(route -> !route.owners().containsKey(self()) || route.isGone())
+                .filter(route -> !isExcepted(route, scheme))
+                .flatMap(route -> route.owners().values().stream()
+                        .flatMap(owner -> owner.variant(scheme).stream())
+                        .map(OfferedVariant::priority)
+                        .min(Comparator.naturalOrder())
+                        .map(priority -> new Candidate(
+                                Rule.asWritten(route.route().rule()),
+                                priority,
+                                CompetingRouter.Kind.STAND_IN,
+                                route.route().login(),
+                                new OfService(route.name())))
+                        .stream());
+    }
+
+    private boolean isExcepted(SharedRoute route, EdgeScheme scheme) {
+        return route.route().host().isPattern()
+                && state.shared().registry().service(route.name()).flatMap(Service::route).stream()
+                        .flatMap(served -> served.variants().stream())
+                        .filter(variant -> variant.scheme() == scheme)
+                        .flatMap(variant -> variant.except().stream())
+                        .anyMatch(rule -> request.by(Rule.asWritten(rule)) == Rule.Answer.YES);
+    }
+
+    private Stream<Candidate> refused(EdgeScheme scheme) {
+        return state.shared().registry().forwarding().closed().stream()
+                .filter(closed -> closed.host().covers(request.host()) && closed.scheme() == scheme)
+                .map(closed -> new Candidate(
+                        Rule.asWritten(closed.rule()),
+                        closed.priority(),
+                        CompetingRouter.Kind.STAND_IN,
+                        true,
+                        new OtherRouter("is refused here: " + RuleRedactor.of(closed.rule()) + " " + why(closed))));
+    }
+
+    private String why(Forwarding.Closed closed) {
+        return state.shared().unserved().stream()
+                .filter(one -> one.requests().equals(closed)
+                        || (closed.host().isPattern()
+                                && closed.rule().startsWith(one.requests().rule())))
+                .map(one -> "is served by " + one.node() + " alone: " + one.reason())
+                .findFirst()
+                .orElse("is local only on another node; 'outrider discovered' there says why");
+    }
+
+    private Stream<Candidate> atHome(EdgeScheme scheme) {
+        return home.stream()
+                .flatMap(router -> router.forPeers().stream()
+                        .filter(part -> part.host().covers(request.host())
+                                && part.schemes().contains(scheme))
+                        .map(part -> {
+                            Rule rule = Rule.readOrGuess(router.rule());
+                            return new Candidate(
+                                    rule,
+                                    part.priority(),
+                                    rule.takesUnnamedHosts() ? CompetingRouter.Kind.WIDE : CompetingRouter.Kind.HOME,
+                                    false,
+                                    yours(router.router(), rule, "which is local only: " + router.reason()));
+                        }));
+    }
+
+    private Stream<Candidate> wide(EdgeScheme scheme) {
+        return own().flatMap(NodeOffers::facts).stream()
+                .flatMap(facts -> facts.wide().stream())
+                .filter(router -> router.scheme() == scheme)
+                .flatMap(router -> router.rule().stream()
+                        .map(rule -> new Candidate(
+                                rule,
+                                router.priority(),
+                                CompetingRouter.Kind.WIDE,
+                                false,
+                                yours(router.router(), rule, "which is a catch-all or a host pattern"))));
+    }
+
+    private static RequestDestination yours(String router, Rule rule, String why) {
+        return new OtherRouter("goes to your router '" + router + "' by " + RuleRedactor.of(rule.text()) + ", " + why);
+    }
+
+    private Stream<SharedRoute> shared() {
+        return state.shared().routes().stream()
+                .filter(route -> route.route().host().covers(request.host()));
+    }
+
+    private Optional<NodeOffers> own() {
+        return Optional.ofNullable(state.known().offers().get(self()));
+    }
+
+    private NodeName self() {
+        return state.files().registry().nameOf(state.files().settings().node());
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeState;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeStateListener;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Finds out whether a silent node is dead, or only its Outrider has stopped. In the second case its proxies serve on,
+ * so it stays the owner of its host names. A silent node is dead when two connections in a row to its Traefik have
+ * failed. Thread-safe, and never blocks.
+ */
+final class DeadNodeDetector implements EdgeStateListener {
+    private final EdgeWatcher edges;
+    private final InstantSource clock;
+    private final Runnable changed;
+    private final Map<NodeName, Silent> silent = new HashMap<>();
+    private volatile Map<NodeName, Instant> dead;
+
+    private record Silent(LivenessTarget target, NodeLiveness liveness) {}
+
+    /**
+     * Starts with the dead nodes that an earlier process knew.
+     *
+     * @param changed is run when the set of dead nodes has changed
+     */
+    DeadNodeDetector(Map<NodeName, Instant> known, EdgeWatcher edges, InstantSource clock, Runnable changed) {
+        this.dead = Map.copyOf(known);
+        this.edges = edges;
+        this.clock = clock;
+        this.changed = changed;
+    }
+
+    /** Returns the dead nodes, each with the time at which it was last known to be alive. */
+    Map<NodeName, Instant> all() {
+        return dead;
+    }
+
+    /**
+     * Marks the peers that answer as alive, and has the silent ones watched.
+     *
+     * @param targets the address to try for every other node of the fleet
+     */
+    synchronized void follow(PeerReachability contact, Map<NodeName, LivenessTarget> targets) {
+        silent.keySet().removeIf(node -> !contact.silent().containsKey(node) || !targets.containsKey(node));
+        contact.silent().forEach((node, heard) -> {
+            LivenessTarget target = targets.get(node);
+            Silent known = silent.get(node);
+            if (target != null) {
+                silent.put(node, new Silent(target, known == null ? new NodeLiveness(heard, 0) : known.liveness()));
+            }
+        });
+        Map<NodeName, Instant> next = new HashMap<>(dead);
+        next.keySet().retainAll(targets.keySet());
+        next.keySet().removeAll(contact.heard());
+        publish(next);
+        edges.connectTo(
+                this,
+                silent.values().stream().map(one -> one.target().address()).collect(Collectors.toSet()));
+    }
+
+    @Override
+    public synchronized Duration checked(Endpoint edge, EdgeState state) {
+        Map<NodeName, Instant> next = new HashMap<>(dead);
+        Duration pause = NodeLiveness.WHILE_CERTAIN;
+        for (Map.Entry<NodeName, Silent> node : silent.entrySet()) {
+            LivenessTarget target = node.getValue().target();
+            if (!target.address().equals(edge)) {
+                continue;
+            }
+            NodeLiveness now =
+                    node.getValue().liveness().after(state.connection().orElseThrow(), target, clock.instant());
+            node.setValue(new Silent(target, now));
+            if (now.isDead()) {
+                next.putIfAbsent(node.getKey(), now.lastAlive());
+            } else if (now.failures() == 0) {
+                next.remove(node.getKey());
+            }
+            pause = Collections.min(List.of(pause, now.pause()));
+        }
+        publish(next);
+        return pause;
+    }
+
+    private void publish(Map<NodeName, Instant> next) {
+        if (!next.equals(dead)) {
+            dead = Map.copyOf(next);
+            changed.run();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.fleet.discovery.passthrough;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
+
+/** Another node that has routers for a name. */
+record SniClaimingNode(NodeName node, PassthroughPeers.Peer peer, SniClaim claim) {
+    /**
+     * Orders the nodes that have routers for a server name as Traefik would order those routers on one host. Among
+     * equals the oldest comes first, so that a new twin changes nothing.
+     */
+    static final Comparator<SniClaimingNode> FIRST = Comparator.comparing(
+                    (SniClaimingNode one) -> one.claim().kind())
+            .thenComparing(one -> one.claim().priority(), Comparator.reverseOrder())
+            .thenComparing(one -> one.claim().since())
+            .thenComparing(SniClaimingNode::node);
+
+    /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
+    Optional<PassthroughPortProbes.Port> testedPort() {
+        int port = claim.name().port();
+        return peer.entryPoint(port).map(address -> new PassthroughPortProbes.Port(address, port));
+    }
+
+    boolean precedes(NodeName other, SniClaim its) {
+        return FIRST.compare(this, new SniClaimingNode(other, peer, its)) < 0;
+    }
+
+    boolean is(SniClaim.Standing standing) {
+        return claim.standing() == standing;
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
+
+/**
+ * A node's copy of a discovered route.
+ *
+ * @param backend the backend, whose node is the owner and whose address is the edge by which this node reaches it
+ * @param route the key by which the owner reports it as healthy
+ * @param twin whether its visitors could go to another node
+ * @param gone whether the owner's Traefik has lost the route
+ * @param container the container behind the route; empty if it is another node's, or this node's Traefik does not show
+ *     it now
+ */
+public record DiscoveredBackend(
+        Backend backend, String route, boolean twin, boolean gone, Optional<OwnContainer> container) {
+
+    /** Returns the backends of the routes that this node serves. Pure. */
+    public static List<DiscoveredBackend> all(SharedServices shared, Map<String, OwnContainer> containers) {
+        return shared.routes().stream()
+                .flatMap(route -> shared.registry().service(route.name()).stream()
+                        .flatMap(service -> service.backends().stream())
+                        .flatMap(backend -> of(backend, route, containers)))
+                .toList();
+    }
+
+    private static Stream<DiscoveredBackend> of(
+            Backend backend, SharedRoute route, Map<String, OwnContainer> containers) {
+        return Stream.ofNullable(route.owners().get(backend.node()))
+                .map(offered -> new DiscoveredBackend(
+                        backend,
+                        offered.key(),
+                        route.owners().size() > 1,
+                        offered.gone().isPresent(),
+                        backend.local() ? Optional.ofNullable(containers.get(offered.key())) : Optional.empty()));
+    }
+
+    /** Returns true if services.yaml has no check for it, so that cheaper checks may stand in for its requests. */
+    public boolean hasDefaultCheck() {
+        return isWatched(backend);
+    }
+
+    static boolean isWatched(Backend backend) {
+        return backend.check().schedule().patience().isPresent();
+    }
+
+    /** Returns false if its check only connects to the owner's Traefik, since no request may or can reach the container. */
+    public boolean isAsked() {
+        return !(backend.check() instanceof Check.Tls || backend.check() instanceof Check.Tcp);
+    }
+}

@@ -1,0 +1,286 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.HostClaim;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
+import org.bolabaden.outrider.fleet.traefik.model.Rule;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.HostName;
+
+/**
+ * Finds the requests below a pattern of hosts that this node must not give to the pattern. Pure.
+ *
+ * <p>Those are the requests of the routers that outrank it, and at any priority those of a name that is guarded, local only, refused,
+ * stopped, passed through or written in services.yaml. They then fare as they would if the pattern were not shared.
+ *
+ * @param files the registry of services.yaml, with the services of Outrider's own labels
+ */
+record HostPatternExclusions(NodeName self, Map<NodeName, NodeOffers> offers, Registry files, List<Refusal> refused) {
+
+    // Traefik compiles each matcher anew at every change, so names share one.
+    private static final int NAMES_IN_A_MATCHER = 50;
+
+    /** The router of a pattern at one entry point. */
+    record Ranked(ClaimedHost pattern, String rule, EdgeScheme scheme, int priority) {}
+
+    /** Returns the rules of all these requests; none for a named host. */
+    List<String> of(Ranked router) {
+        return Stream.concat(justAbove(router).stream(), withheld(router).stream())
+                .toList();
+    }
+
+    /** Returns the rules of the served routers whose priority is too near to keep them above Outrider's routers for the pattern. */
+    List<String> justAbove(Ranked router) {
+        return texts(
+                router,
+                () -> offers.keySet().stream()
+                        .flatMap(node -> Stream.concat(
+                                routesBelow(node, router)
+                                        .filter(route ->
+                                                isServed(node, route) && isNear(priority(route, router), router))
+                                        .map(route -> Rule.asWritten(route.rule())),
+                                homeBelow(node, router)
+                                        .filter(home -> node.equals(self) && isNear(home.priority(), router))
+                                        .map(HostPatternExclusions::ruleOf))));
+    }
+
+    /** Returns the rules of the other requests, which the pattern must not get at any priority. */
+    List<String> withheld(Ranked router) {
+        return texts(
+                router,
+                () -> Stream.concat(
+                        offers.keySet().stream().flatMap(node -> ofNode(node, router)), written(router.pattern())));
+    }
+
+    private static List<String> texts(Ranked router, Supplier<Stream<Rule>> found) {
+        ClaimedHost pattern = router.pattern();
+        if (!pattern.isPattern()) {
+            return List.of();
+        }
+        Set<String> names = new TreeSet<>();
+        Set<String> rules = new TreeSet<>();
+        found.get().forEach(rule -> {
+            if (rule instanceof Rule.Matcher && rule.hosts().size() == 1) {
+                names.addAll(rule.hosts());
+            } else {
+                HostPatterns.within(rule, pattern).map(Rule::text).ifPresent(rules::add);
+            }
+        });
+        return Stream.concat(
+                        names.stream()
+                                .filter(name -> pattern.covers(name) && HostName.isValid(name))
+                                .gather(Gatherers.windowFixed(NAMES_IN_A_MATCHER))
+                                .map(some -> HostHidingRuleRewriter.pattern("(?:" + String.join("|", some) + ")")),
+                        rules.stream().filter(rule -> !rule.isEmpty()))
+                .toList();
+    }
+
+    /** Narrows a router that refuses a pattern's requests in the same way. */
+    Forwarding.Closed narrow(Forwarding.Closed closed) {
+        return without(closed, of(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority())));
+    }
+
+    /** Narrows a router that stands just above this node's own label, and must leave that label nothing. */
+    Forwarding.Closed narrowAboveLabel(Forwarding.Closed closed) {
+        return without(
+                closed, justAbove(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority() - 1)));
+    }
+
+    private static Forwarding.Closed without(Forwarding.Closed closed, List<String> rules) {
+        String others = rules.stream().map(rule -> " && !(" + rule + ")").collect(Collectors.joining());
+        return new Forwarding.Closed(
+                closed.host(), closed.rule() + others, closed.scheme(), closed.priority(), closed.tlsOptions());
+    }
+
+    private Stream<Rule> ofNode(NodeName node, Ranked router) {
+        NodeOffers said = Objects.requireNonNull(offers.get(node));
+        ClaimedHost pattern = router.pattern();
+        return Stream.of(
+                        routesBelow(node, router)
+                                .filter(route -> isWithheld(node, route, router))
+                                .map(route -> Rule.asWritten(route.rule())),
+                        homeBelow(node, router)
+                                .filter(home -> !(node.equals(self) && isNear(home.priority(), router)))
+                                .filter(home -> !isLowerCatchAll(said, home, router))
+                                .map(HostPatternExclusions::ruleOf),
+                        said.patterns().unserved().stream()
+                                .filter(host -> !host.equals(pattern) && pattern.covers(host.text()))
+                                .filter(host ->
+                                        !isServed(HostPatterns.matcher(host).text()))
+                                .map(HostPatterns::matcher),
+                        router.scheme() == EdgeScheme.HTTPS ? withoutOurTls(said) : Stream.<Rule>empty(),
+                        said.wide().stream()
+                                .filter(wide -> wide.scheme() == router.scheme())
+                                .flatMap(
+                                        wide -> wide
+                                                .rule()
+                                                .filter(rule -> staysAtHome(node, rule, wide.priority(), router))
+                                                .stream()))
+                .flatMap(Function.identity());
+    }
+
+    private Stream<OfferedRoute> routesBelow(NodeName node, Ranked router) {
+        return Objects.requireNonNull(offers.get(node)).routes().stream()
+                .filter(route -> !route.host().equals(router.pattern())
+                        && router.pattern().covers(route.host().text())
+                        && route.variant(router.scheme()).isPresent());
+    }
+
+    private Stream<HomeRouter> homeBelow(NodeName node, Ranked router) {
+        return Objects.requireNonNull(offers.get(node)).home().stream()
+                .filter(home -> router.pattern().covers(home.host().text())
+                        && home.schemes().contains(router.scheme()));
+    }
+
+    private static int priority(OfferedRoute route, Ranked router) {
+        return route.variant(router.scheme()).orElseThrow().priority();
+    }
+
+    /** Outrider's routers stand up to one above or below the label that they are for. */
+    private static boolean isNear(int priority, Ranked router) {
+        return priority >= router.priority() && priority <= router.priority() + 2L;
+    }
+
+    private boolean isWithheld(NodeName node, OfferedRoute route, Ranked router) {
+        boolean guarded = !route.protection().equals(Claim.Guard.NONE);
+        return isServed(node, route)
+                ? guarded && !isNear(priority(route, router), router)
+                : guarded || !isServed(route.rule());
+    }
+
+    private boolean isServed(NodeName node, OfferedRoute route) {
+        return route.gone().isEmpty()
+                && !isRefused(node, route)
+                && offers.values().stream()
+                        .noneMatch(said -> said.closed().contains(route.host().text()));
+    }
+
+    /** Returns true if any node's container serves that rule. */
+    private boolean isServed(String rule) {
+        return offers.entrySet().stream()
+                .anyMatch(node -> node.getValue().routes().stream()
+                        .anyMatch(route -> route.rule().equals(rule) && isServed(node.getKey(), route)));
+    }
+
+    private boolean isRefused(NodeName node, OfferedRoute route) {
+        return refused.stream()
+                .map(Refusal::claim)
+                .anyMatch(claim ->
+                        claim.node().equals(node) && claim.requests().rule().equals(route.rule()));
+    }
+
+    /** A catch-all that also names a host, as for a bare domain, keeps that host no more than any other. */
+    private static boolean isLowerCatchAll(NodeOffers said, HomeRouter home, Ranked router) {
+        return home.priority() < router.priority()
+                && said.wide().stream()
+                        .filter(wide -> wide.at(home.host()).equals(Optional.of(home)))
+                        .flatMap(wide -> wide.rule().stream())
+                        .anyMatch(rule -> HostPatterns.in(rule).isEmpty()
+                                && rule.mayTake(router.pattern().sample()));
+    }
+
+    private static Rule ruleOf(HomeRouter home) {
+        return home.rule().isEmpty() ? HostPatterns.matcher(home.host()) : Rule.asWritten(home.rule());
+    }
+
+    private static Stream<Rule> withoutOurTls(NodeOffers said) {
+        Stream<String> passed = Stream.concat(
+                        said.passed().claims().stream().map(SniClaim::name),
+                        said.passed().stopped().stream().map(RecentlyStoppedSni::name))
+                .filter(name -> name.port() == SniName.VISITORS)
+                .map(SniName::host);
+        return Stream.concat(said.closed().stream(), passed)
+                .map(ClaimedHost::new)
+                .filter(host -> !host.isPattern())
+                .map(HostPatterns::matcher);
+    }
+
+    /**
+     * Returns true for a router that takes a part of the pattern's names without naming them, and is not shared. A catch-all is no such
+     * router: each node's ranks by its priority there, as it does beside a named host.
+     */
+    private boolean staysAtHome(NodeName node, Rule rule, int priority, Ranked router) {
+        ClaimedHost pattern = router.pattern();
+        List<ClaimedHost> own = HostPatterns.in(rule);
+        List<ClaimedHost> unshared =
+                own.stream().filter(one -> !isOffered(node, rule, one)).toList();
+        if (unshared.contains(pattern)) {
+            boolean sameRule = isUnder(rule, pattern, router.rule());
+            return priority > router.priority() || (sameRule ? node.equals(self) : priority == router.priority());
+        }
+        if (unshared.stream().anyMatch(one -> pattern.covers(one.text()))) {
+            return true;
+        }
+        boolean takesUsualNames = HostPatterns.example(Rule.asWritten(router.rule()), pattern)
+                .filter(rule::mayTake)
+                .isPresent();
+        return own.size() == unshared.size() && !takesUsualNames && priority >= router.priority();
+    }
+
+    private boolean isOffered(NodeName node, Rule rule, ClaimedHost pattern) {
+        return Objects.requireNonNull(offers.get(node)).routes().stream()
+                .anyMatch(route -> route.host().equals(pattern) && isUnder(rule, pattern, route.rule()));
+    }
+
+    private static boolean isUnder(Rule rule, ClaimedHost pattern, String restricted) {
+        return HostPatterns.restricted(rule, pattern).map(Rule::text).equals(Optional.of(restricted));
+    }
+
+    private Stream<Rule> written(ClaimedHost pattern) {
+        Stream<Rule> services = files.services().values().stream()
+                .filter(service -> service.section() == Section.HTTP)
+                .flatMap(service -> HostClaim.of(service).stream())
+                .filter(claim -> claim.host().isWild()
+                        ? claim.host().text().contains(".")
+                        : pattern.covers(claim.host().text()))
+                .map(HostPatternExclusions::ofWritten);
+        Stream<Rule> excluded = files.discovery()
+                .excluded()
+                .filter(glob -> glob.contains("*") || pattern.covers(glob))
+                .map(glob -> ofGlob(glob, ".*"));
+        return Stream.concat(services, excluded);
+    }
+
+    private static Rule ofWritten(HostClaim claim) {
+        Rule host = ofGlob(claim.host().text(), "[^.]+");
+        String path = HostClaim.stem(claim.path());
+        if (claim.path().isEmpty()) {
+            return host;
+        }
+        List<Rule> paths = List.of(
+                Rule.Matcher.of("path", List.of(path.isEmpty() ? "/" : path)),
+                Rule.Matcher.of(HostClaim.isExact(claim.path()) ? "path" : "pathprefix", List.of(path + "/")));
+        return new Rule.All(List.of(host, new Rule.Any(paths)));
+    }
+
+    private static Rule ofGlob(String glob, String star) {
+        return glob.contains("*")
+                ? Rule.Matcher.of(
+                        "hostregexp", List.of("^" + glob.replace(".", "[.]").replace("*", star) + "[.]?$"))
+                : HostPatterns.matcher(new ClaimedHost(glob));
+    }
+}

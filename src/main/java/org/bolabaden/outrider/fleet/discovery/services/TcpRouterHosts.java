@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.fleet.discovery.services;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+
+/**
+ * The hosts whose connections belong to a TCP router at this node's entry point for visitors. Traefik prefers any HTTPS router that names a
+ * host to every TCP router, so Outrider must write no such router for them. Pure.
+ */
+public record TcpRouterHosts(Set<String> hosts) {
+
+    static TcpRouterHosts of(NodeName self, Map<NodeName, NodeOffers> offers, Map<ClaimedHost, HostOffers> http) {
+        Set<String> hosts = new HashSet<>();
+        offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
+                .filter(claim -> claim.name().port() == SniName.VISITORS)
+                .filter(claim -> node.equals(self)
+                        ? claim.kind() == SniClaim.Kind.TCP
+                        : claim.standing() != SniClaim.Standing.OWN
+                                && Optional.ofNullable(http.get(
+                                                new ClaimedHost(claim.name().host())))
+                                        .filter(host -> outranks(host, claim, self))
+                                        .isEmpty())
+                .forEach(claim -> hosts.add(claim.name().host())));
+        return new TcpRouterHosts(hosts);
+    }
+
+    /**
+     * Returns true if a node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
+     * connections are then not passed through to the node that claims them.
+     */
+    private static boolean outranks(HostOffers host, SniClaim claim, NodeName self) {
+        boolean ofAnyNode = claim.kind() == SniClaim.Kind.TCP;
+        return (ofAnyNode ? host.allHome() : host.homeOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps)
+                || (ofAnyNode ? host.allRoutes() : host.routesOf(self).stream()).anyMatch(TcpRouterHosts::servesHttps);
+    }
+
+    public static boolean servesHttps(NodeOffers.HomeRouter router) {
+        return router.schemes().contains(EdgeScheme.HTTPS);
+    }
+
+    public static boolean servesHttps(OfferedRoute route) {
+        return route.gone().isEmpty() && route.variant(EdgeScheme.HTTPS).isPresent();
+    }
+
+    boolean take(ClaimedHost host, EdgeScheme scheme) {
+        return scheme == EdgeScheme.HTTPS && hosts.contains(host.text());
+    }
+
+    /**
+     * Returns the routes of other nodes that this node does not serve over HTTPS because a TCP router has their host.
+     */
+    Stream<UnservedRoute> unserved(NodeName self, SharedRoute shared) {
+        OfferedRoute route = shared.route();
+        return shared.owners().keySet().stream()
+                .filter(node -> !node.equals(self)
+                        && servesHttps(route)
+                        && hosts.contains(route.host().text()))
+                .limit(1)
+                .map(node -> new UnservedRoute(
+                        new Forwarding.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),
+                        node,
+                        "a TCP router of this node has the same host name, and takes precedence"));
+    }
+}

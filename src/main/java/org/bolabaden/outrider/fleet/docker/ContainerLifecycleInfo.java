@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.CheckLabels;
+
+/**
+ * What is known of this node's containers beyond their states in Docker's list.
+ *
+ * @param updates the {@link UpdateAnnouncement#entry} of each request whose container is being replaced, and the {@link PauseAndCrashDetector}
+ * @param removedCrashes by request, the containers that have crashed and were removed at once
+ * @param vanished by request, the names of the {@link VanishedContainers}
+ */
+public record ContainerLifecycleInfo(
+        Set<String> updates,
+        Map<String, ContainerState> removedCrashes,
+        Map<String, String> vanished,
+        CheckLabels checks) {
+    public static final ContainerLifecycleInfo NONE =
+            new ContainerLifecycleInfo(Set.of(), Map.of(), Map.of(), CheckLabels.NONE);
+
+    /** Returns the name of the vanished container that had this router for the host, or this {@link PublishedService#key}. */
+    public Optional<String> vanishedContainer(String asker, String host) {
+        return Stream.of(asker, OutriderLabels.request(asker, host), OutriderLabels.request(asker, ""))
+                .flatMap(request -> Stream.ofNullable(vanished.get(request)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,101 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.config.registry.RegistryVersion;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.certificates.CertificateReport;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.HolderReport;
+import org.bolabaden.outrider.fleet.routing.ServiceContainers;
+import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
+import org.bolabaden.outrider.health.drain.DrainId;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.health.drain.RemainingSessions;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.support.cause.NameFault;
+
+/** The parts of a {@link NodeReport} that a copy may change. */
+final class NodeReportBuilder {
+    NodeName node;
+    Map<BackendId, BackendVerdict.Status> notUp;
+    LocalDrains drains;
+    Map<DrainId, RemainingSessions> left;
+    Map<NodeName, Boolean> sees;
+    Optional<NodeOffers> offers;
+    List<PublishedService> containers;
+    Map<String, String> deadProxies;
+    Set<String> healthyRoutes;
+    Optional<CertificateReport> certificates;
+    Optional<RegistryVersion> edition;
+    ClaimAgeReport ages;
+    List<NameFault> faults;
+    GoneReport gone;
+    List<String> addresses;
+    Set<String> interfaces;
+    Optional<HolderReport> holders;
+    ServiceContainers runs;
+    Set<String> ejected;
+    List<ReceiverReport> receivers;
+
+    private NodeReportBuilder(NodeReport original) {
+        node = original.node();
+        notUp = original.notUp();
+        drains = original.drains();
+        left = original.left();
+        sees = original.sees();
+        offers = original.offers();
+        containers = original.containers();
+        deadProxies = original.deadProxies();
+        healthyRoutes = original.healthyRoutes();
+        certificates = original.certificates();
+        edition = original.edition();
+        ages = original.ages();
+        faults = original.faults();
+        gone = original.gone();
+        addresses = original.addresses();
+        interfaces = original.interfaces();
+        holders = original.holders();
+        runs = original.runs();
+        ejected = original.ejected();
+        receivers = original.receivers();
+    }
+
+    /** Returns a copy of the report, with the parts that {@code change} assigns. */
+    static NodeReport of(NodeReport original, Consumer<NodeReportBuilder> change) {
+        NodeReportBuilder copy = new NodeReportBuilder(original);
+        change.accept(copy);
+        return new NodeReport(
+                copy.node,
+                original.software(),
+                original.registry(),
+                original.loaded(),
+                original.isolated(),
+                original.backends(),
+                copy.notUp,
+                copy.drains,
+                copy.left,
+                copy.sees,
+                copy.offers,
+                copy.containers,
+                copy.deadProxies,
+                copy.healthyRoutes,
+                copy.certificates,
+                copy.edition,
+                copy.ages,
+                copy.faults,
+                copy.gone,
+                copy.addresses,
+                copy.interfaces,
+                copy.holders,
+                copy.receivers,
+                copy.runs,
+                copy.ejected);
+    }
+}

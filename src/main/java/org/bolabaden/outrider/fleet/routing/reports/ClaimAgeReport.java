@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.fleet.routing.reports;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
+import org.bolabaden.outrider.fleet.holder.Rank;
+
+/**
+ * The part of a node's report by which a release without {@link Rank}s keeps the order of rivals when a node loses its state.
+ *
+ * @param begun when the node began without state; it says so for ten minutes
+ * @param remembered the ages that it remembers for its peers
+ */
+public record ClaimAgeReport(Optional<Instant> begun, List<ClaimAge> remembered) {
+
+    /** The report of a node that has nothing to say about ages, or of a release before ages. */
+    public static final ClaimAgeReport NONE = new ClaimAgeReport(Optional.empty(), List.of());
+
+    public ClaimAgeReport {
+        remembered = List.copyOf(remembered);
+    }
+
+    public static ClaimAgeReport of(Optional<Instant> begun, List<Rank> ranks, NodeName self) {
+        return new ClaimAgeReport(
+                begun,
+                ranks.stream()
+                        .filter(rank -> !rank.ended() && !rank.claim().node().equals(self))
+                        .map(rank ->
+                                new ClaimAge(rank.claim().node(), rank.claim().id(), rank.since()))
+                        .toList());
+    }
+
+    public Stream<Rank> ranksOf(NodeName node) {
+        return remembered.stream()
+                .filter(age -> age.node().equals(node))
+                .map(age -> Rank.first(new Rank.Of(node, age.claim()), age.since()));
+    }
+}

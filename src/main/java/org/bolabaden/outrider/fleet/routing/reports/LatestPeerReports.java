@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.fleet.routing.reports;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.gone.GoneReport;
+import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
+
+/**
+ * The last reports of the peers that were heard since this process began.
+ *
+ * @param offers the routes and passed names of each; empty for a peer that answered without any
+ * @param containers the containers with Outrider's own labels
+ * @param ages what each says about the ages of claims
+ * @param gone what each says about gone names
+ * @param unanswered the peers that have not answered the last request, and that no other node relays
+ * @param removed true if the fleet has removed this node, which then serves only its own containers
+ * @param formerNodes the addresses of removed nodes whose Traefik may still pass connections here
+ * @param holders what each says about holders
+ */
+public record LatestPeerReports(
+        Map<NodeName, Optional<NodeOffers>> offers,
+        Map<NodeName, List<PublishedService>> containers,
+        Map<NodeName, ClaimAgeReport> ages,
+        Map<NodeName, GoneReport> gone,
+        Set<NodeName> unanswered,
+        boolean removed,
+        Set<String> formerNodes,
+        PeerHolderReports holders) {
+
+    /** The facts before any peer has answered. */
+    public static final LatestPeerReports NONE =
+            new LatestPeerReports(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
+
+    /** Creates the facts of a fleet that has removed no node. */
+    public LatestPeerReports(
+            Map<NodeName, Optional<NodeOffers>> offers,
+            Map<NodeName, List<PublishedService>> containers,
+            Map<NodeName, ClaimAgeReport> ages,
+            Map<NodeName, GoneReport> gone,
+            Set<NodeName> unanswered) {
+        this(offers, containers, ages, gone, unanswered, false, Set.of(), PeerHolderReports.NONE);
+    }
+
+    /** Returns these facts with what is known of removals. */
+    public LatestPeerReports within(boolean out, Set<String> former) {
+        return new LatestPeerReports(offers, containers, ages, gone, unanswered, out, former, holders);
+    }
+
+    /** Returns these facts with what the peers say about holders. */
+    public LatestPeerReports with(PeerHolderReports heard) {
+        return new LatestPeerReports(offers, containers, ages, gone, unanswered, removed, formerNodes, heard);
+    }
+}

@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.fleet.routing.services;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.ownership.Claim;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.ownership.Refusal;
+
+/**
+ * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
+ * {@link NameOwners} does the same. Pure, and equal on all nodes that have the same offers.
+ *
+ * <p>An owner with a guard holds its name against the open containers of other nodes that rank below it. It goes on holding for ten minutes
+ * after it has stopped, and for as long as Docker has the stopped container, so that a restart opens nothing.
+ * A container that starts after the owner has stopped, or after its node has died,
+ * is its replacement.
+ *
+ * @param holds the guarded owners of each name
+ */
+record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes nodes) {
+
+    /**
+     * Finds the guarded owners: the passed names, and the HTTPS routers that have stopped.
+     *
+     * @param owners tells which nodes services.yaml forbids a host, and which are dead
+     */
+    static AuthBypassGuard of(Stream<Claim> claims, NameOwners owners) {
+        return new AuthBypassGuard(
+                claims.filter(claim -> claim.isGuarded() && claim.sharing() != Claim.Sharing.LOCAL_ONLY)
+                        .filter(claim -> claim.isPassed() || (!claim.runs() && claim.serves(EdgeScheme.HTTPS)))
+                        .filter(claim ->
+                                owners.whyNot(claim.host().text(), claim.node()).isEmpty())
+                        .collect(Collectors.groupingBy(SniName::ofClaim)),
+                owners.nodes());
+    }
+
+    /** An owner holds nothing against a container of its own node, or against one that has started as its replacement. */
+    private Stream<Claim> holdsAgainst(Claim rival) {
+        return holds.getOrDefault(SniName.ofClaim(rival), List.of()).stream()
+                .filter(hold -> !hold.node().equals(rival.node()))
+                .filter(hold -> hold.gone()
+                        .or(() -> Optional.ofNullable(nodes.dead().get(hold.node())))
+                        .map(rival.since()::isBefore)
+                        .orElse(true));
+    }
+
+    /**
+     * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates: it
+     * goes before a TCP router, as in one Traefik.
+     */
+    Optional<Refusal> refusal(Claim claim) {
+        if (claim.isGuarded()) {
+            return Optional.empty();
+        }
+        return holdsAgainst(claim)
+                .filter(hold -> hold.isPassed() && hold.since().isBefore(claim.since()))
+                .filter(hold ->
+                        claim.source() == Claim.Source.OUTRIDER || hold.source() == Claim.Source.CLIENT_CERTIFICATE)
+                .findFirst()
+                .map(hold -> Refusal.guarded(claim, hold.node()));
+    }
+
+    /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
+    Map<Outages.Copy, NodeName> waiting(List<Claim> claims) {
+        Map<Outages.Copy, NodeName> waiting = new HashMap<>();
+        claims.stream()
+                .filter(claim -> claim.isPassed() && !claim.isGuarded())
+                .forEach(claim -> holdsAgainst(claim)
+                        .filter(hold -> !hold.runs() && outranks(hold, claim))
+                        .findFirst()
+                        .ifPresent(hold ->
+                                waiting.put(new Outages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
+        return waiting;
+    }
+
+    /** Returns true if the owner had the connections, and not that TCP router. */
+    private static boolean outranks(Claim owner, Claim tcp) {
+        return owner.source() != Claim.Source.TCP_ROUTER
+                || priority(owner) > priority(tcp)
+                || (priority(owner) == priority(tcp) && owner.since().isBefore(tcp.since()));
+    }
+
+    private static int priority(Claim passed) {
+        return passed.requests().priorities().getOrDefault(EdgeScheme.HTTPS, 0);
+    }
+}

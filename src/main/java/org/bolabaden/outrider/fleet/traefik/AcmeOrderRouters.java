@@ -1,0 +1,71 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The routers that lead an authority's HTTP-01 challenges to Outrider. They exist only while a node of the fleet orders, and only for the
+ * names that it orders, so that a container or a resolver that gets certificates of its own is left alone.
+ * One router is for HTTP, and one for HTTPS in case HTTP is redirected. {@link ChallengePath} says when a TCP router is needed too.
+ *
+ * @param names valid host names
+ * @param listener where Outrider answers challenges
+ * @param validating whether the authority is about to validate an order that has to go round a {@link ChallengePath.Barrier}
+ * @param nodes the IP addresses of the nodes, whose checks must go on reaching Traefik meanwhile
+ */
+public record AcmeOrderRouters(
+        ChallengePath path, List<String> names, Endpoint listener, boolean validating, List<String> nodes)
+        implements OwnRouters {
+    private static final String NAME = ":acme:order";
+    private static final String ALL = "HostSNI(`*`)";
+
+    @Override
+    public RouterFile file() {
+        return RouterFile.ORDERS;
+    }
+
+    @Override
+    public String text() {
+        String rule = names.stream()
+                .map(OwnRouter::hostByPattern)
+                .collect(Collectors.joining(" || ", "PathPrefix(`" + ChallengeRouters.PATH + "`) && (", ")"));
+        boolean oldRules = path.running().oldRules().orElse(true);
+        OwnRouter.Route route = OwnRouter.http(NAME, rule, path.priority(), NAME);
+        OwnRouter plain =
+                path.plainEntryPoints().isEmpty() ? route.atDefaultEntryPoints() : route.at(path.plainEntryPoints());
+        RouterFileText file = new RouterFileText(
+                        "while the fleet orders certificates for these names, it answers their challenges.")
+                .add(plain.inNewSyntax(oldRules))
+                .add(OwnRouter.http(NAME + ":tls", rule, path.priority(), NAME)
+                        .at(List.of(path.secure()))
+                        .withTls()
+                        .inNewSyntax(oldRules))
+                .define(Kind.HTTP_SERVICE, NAME, servers("url", "http://" + listener));
+        path.takenEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, ALL));
+        if (validating && path.barrier() != ChallengePath.Barrier.NONE) {
+            path.freeEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, allButTheNodes()));
+        }
+        return file.text();
+    }
+
+    private void take(RouterFileText file, String entryPoint, String rule) {
+        file.add(OwnRouter.tcp(NAME, rule, 1, NAME).at(List.of(entryPoint)))
+                .define(Kind.TCP_SERVICE, NAME, servers("address", listener.toString()));
+    }
+
+    private String allButTheNodes() {
+        return Stream.concat(Stream.of("127.0.0.1", "::1"), nodes.stream())
+                .distinct()
+                .sorted()
+                .map(address -> " && !ClientIP(`" + address + "`)")
+                .collect(Collectors.joining("", ALL, ""));
+    }
+
+    private static Map<String, ?> servers(String key, String address) {
+        return Map.of("loadBalancer", Map.of("servers", List.of(Map.of(key, address))));
+    }
+}

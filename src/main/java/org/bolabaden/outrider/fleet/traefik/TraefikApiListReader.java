@@ -1,0 +1,265 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.files.FileVersion;
+import org.bolabaden.outrider.support.observe.MemoizedResult;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Reads Traefik's lists repeatedly, at a cost that grows with this node's containers and not with the fleet's. Not
+ * thread-safe.
+ *
+ * <p>For a thousand names of other nodes Traefik has three thousand of Outrider's routers, and its API cannot leave
+ * them out. But the API can search. So a large Traefik is asked for the entries of each provider except the file
+ * provider. It is asked for everything only when a file of the user's has changed, and every two minutes. A list whose
+ * bytes have not changed is not parsed again.
+ */
+public final class TraefikApiListReader {
+    private static final String ENTRY_POINTS = "entrypoints";
+    private static final String ROUTERS = "http/routers";
+    private static final String SERVICES = "http/services";
+    private static final String MIDDLEWARES = "http/middlewares";
+    private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|!HostRegexp|HostRegexp\\(`\\^[^(]");
+    // Up to this number of routers, reading them all costs no more than one request for each provider.
+    private static final int FEW = 200;
+    private static final Duration BETWEEN_WHOLE_READS = Duration.ofMinutes(2);
+    // The time until Traefik has loaded a changed file: its providersThrottleDuration, plus reading a large directory.
+    private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
+
+    private final Map<String, Parsed> parsed = new HashMap<>();
+    private final MemoizedResult<Lists> few = new MemoizedResult<>();
+    /**
+     * The API's {@code search} values, such as {@code @docker}, with which the routers were last listed. These requests
+     * are repeated to detect changes; the set is empty if all routers come from files. There is no set after a
+     * reading that is too large to be repeated.
+     */
+    private Optional<Set<String>> searches = Optional.empty();
+
+    private Optional<Whole> whole = Optional.empty();
+    private final MemoizedResult<TraefikConfig> adapted = new MemoizedResult<>();
+
+    private Map<Path, FileVersion> files = Map.of();
+    private Deadline filesLoaded = Deadline.now();
+
+    /**
+     * The lists of the API.
+     *
+     * @param routers without Outrider's own
+     * @param oldRules true if rules are in the syntax of Traefik 2; empty if no router shows the syntax
+     */
+    private record Lists(
+            List<JsonNode> entryPoints,
+            List<JsonNode> routers,
+            List<JsonNode> services,
+            List<JsonNode> middlewares,
+            Optional<Boolean> oldRules) {
+        // In one order, a whole reading equals one that was put together provider by provider.
+        Lists {
+            routers = byName(routers);
+            services = byName(services);
+            middlewares = byName(middlewares);
+        }
+
+        private static List<JsonNode> byName(List<JsonNode> entries) {
+            return entries.stream()
+                    .sorted(Comparator.comparing(entry -> entry.path("name").asText()))
+                    .toList();
+        }
+    }
+
+    private record Parsed(List<TraefikHttp.Answer> pages, List<JsonNode> entries) {}
+
+    private record Whole(URI from, Deadline stale, Lists lists) {}
+
+    /**
+     * Returns Traefik's present configuration, without Outrider's own routers. It is the same instance while nothing has changed.
+     *
+     * @param overview the overview that Traefik has just returned
+     * @param templates these say where Traefik's files are
+     * @throws IOException when any list cannot be read, since a partial configuration is of no use
+     */
+    public TraefikConfig read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates)
+            throws IOException {
+        Lists http = http(api, overview, templates);
+        ApiAdapter.Lists tcp = overview.at("/tcp/routers/total").asInt() == 0
+                ? ApiAdapter.Lists.EMPTY
+                : new ApiAdapter.Lists(
+                        withoutOurs(list(api, "tcp/routers", "")),
+                        list(api, "tcp/services", ""),
+                        list(api, "tcp/middlewares", ""));
+        return adapted.of(
+                List.of(http, tcp),
+                () -> ApiAdapter.read(
+                        http.entryPoints(),
+                        new ApiAdapter.Lists(http.routers(), http.services(), http.middlewares()),
+                        tcp,
+                        http.oldRules()));
+    }
+
+    private static List<JsonNode> withoutOurs(List<JsonNode> routers) {
+        return routers.stream().filter(router -> !TraefikApi.isOurs(router)).toList();
+    }
+
+    private Lists http(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates) throws IOException {
+        Optional<Whole> before = whole;
+        searches = Optional.empty();
+        // A Traefik that fails or has few routers may be restarting with other settings, so the last full reading is
+        // dropped.
+        whole = Optional.empty();
+        if (overview.at("/http/routers/total").asInt() <= FEW
+                || ProviderFiles.rendered(templates).isEmpty()) {
+            searches = Optional.of(Set.of(""));
+            List<JsonNode> routers = list(api, ROUTERS, "");
+            List<JsonNode> services = list(api, SERVICES, "");
+            List<JsonNode> middlewares = list(api, MIDDLEWARES, "");
+            List<JsonNode> entryPoints = list(api, ENTRY_POINTS, "");
+            return few.of(
+                    List.of(entryPoints, routers, services, middlewares),
+                    () -> all(entryPoints, routers, services, middlewares));
+        }
+        boolean edited = hasEditedFiles(templates);
+        if (edited
+                || before.filter(last ->
+                                last.from().equals(api.base()) && !last.stale().hasPassed())
+                        .isEmpty()) {
+            Deadline stale = Deadline.after(BETWEEN_WHOLE_READS);
+            Lists lists =
+                    all(list(api, ENTRY_POINTS, ""), api.list(ROUTERS), api.list(SERVICES), api.list(MIDDLEWARES));
+            whole = Optional.of(new Whole(api.base(), stale, lists));
+            return lists;
+        }
+        Lists known = before.orElseThrow().lists();
+        Set<String> providers = providers(overview, known);
+        Lists lists = new Lists(
+                known.entryPoints(),
+                renewed(api, ROUTERS, known.routers(), providers),
+                renewed(api, SERVICES, known.services(), providers),
+                renewed(api, MIDDLEWARES, known.middlewares(), providers),
+                known.oldRules());
+        whole = before;
+        searches = Optional.of(providers.stream().map("@"::concat).collect(Collectors.toSet()));
+        return lists;
+    }
+
+    /**
+     * Returns true if Traefik's routers may have changed since the last reading. This takes one request where a reading
+     * takes four.
+     */
+    public boolean mayHaveChanged(TraefikApi api, List<NodeSettings.Template> templates) {
+        try {
+            for (String search : searches.orElse(Set.of())) {
+                Parsed last = parsed.get(ROUTERS + search);
+                if (last == null || !last.pages().equals(api.pages(ROUTERS, search, last.pages()))) {
+                    return true;
+                }
+            }
+            return searches.isEmpty() || hasEditedFiles(templates);
+        } catch (IOException gone) {
+            return true;
+        }
+    }
+
+    boolean dependOnDockerAlone(JsonNode overview, List<NodeSettings.Template> templates) {
+        Set<String> providers = new TreeSet<>();
+        overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
+        return providers.equals(Set.of("docker", TraefikApi.FILE))
+                && !ProviderFiles.rendered(templates).isEmpty()
+                && !hasEditedFiles(templates);
+    }
+
+    private boolean hasEditedFiles(List<NodeSettings.Template> templates) {
+        Map<Path, FileVersion> before = files;
+        files = ProviderFiles.ofOthers(templates).stream().collect(Collectors.toMap(file -> file, FileVersion::of));
+        if (!files.equals(before)) {
+            filesLoaded = Deadline.after(TAKES_A_FILE);
+        }
+        return !filesLoaded.hasPassed();
+    }
+
+    private static Lists all(
+            List<JsonNode> entryPoints, List<JsonNode> routers, List<JsonNode> services, List<JsonNode> middlewares) {
+        return new Lists(
+                entryPoints,
+                withoutOurs(routers),
+                services,
+                // Leave out Outrider's hop middlewares. There are two for each host name of another node, and no router
+                // of the user's uses them.
+                middlewares.stream()
+                        .filter(one -> !one.path("name").asText().startsWith(":hop"))
+                        .toList(),
+                oldRules(routers));
+    }
+
+    /**
+     * Finds Traefik's default rule syntax, which the API fills in for routers that name none. Outrider's routers with
+     * matchers of Traefik 3 are ignored, since they may name their own syntax.
+     */
+    private static Optional<Boolean> oldRules(List<JsonNode> routers) {
+        List<JsonNode> ours = routers.stream()
+                .filter(TraefikApi::isOurs)
+                .filter(router ->
+                        !NEW_MATCHER.matcher(router.path("rule").asText()).find())
+                .toList();
+        Predicate<JsonNode> isOld = router -> router.path("ruleSyntax").asText().equals("v2");
+        return ours.isEmpty()
+                ? routers.stream()
+                        .filter(router -> !provider(router).equals(TraefikApi.INTERNAL) && !TraefikApi.isOurs(router))
+                        .findFirst()
+                        .map(isOld::test)
+                : Optional.of(ours.stream().anyMatch(isOld));
+    }
+
+    /** Returns the providers whose entries can change although no file has changed. */
+    private static Set<String> providers(JsonNode overview, Lists known) {
+        Set<String> providers = new TreeSet<>();
+        overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
+        known.routers().forEach(router -> providers.add(provider(router)));
+        providers.removeAll(Set.of(TraefikApi.FILE, TraefikApi.INTERNAL));
+        return providers;
+    }
+
+    private List<JsonNode> renewed(TraefikApi api, String path, List<JsonNode> known, Set<String> providers)
+            throws IOException {
+        List<JsonNode> entries = new ArrayList<>(known);
+        entries.removeIf(entry -> providers.contains(provider(entry)));
+        for (String provider : providers) {
+            list(api, path, "@" + provider).stream()
+                    .filter(entry -> provider(entry).equals(provider))
+                    .forEach(entries::add);
+        }
+        return entries;
+    }
+
+    private List<JsonNode> list(TraefikApi api, String path, String search) throws IOException {
+        Parsed last = parsed.get(path + search);
+        List<TraefikHttp.Answer> pages = api.pages(path, search, last == null ? List.of() : last.pages());
+        if (last == null || !last.pages().equals(pages)) {
+            last = new Parsed(pages, api.entries(path, pages));
+            parsed.put(path + search, last);
+        }
+        return last.entries();
+    }
+
+    private static String provider(JsonNode entry) {
+        return entry.path("provider").asText();
+    }
+}

@@ -1,0 +1,144 @@
+package org.bolabaden.outrider.health.outliers;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which backends stand behind a service in Traefik's metrics. Pure. */
+final class TraefikServiceBackends {
+    // builtin:traefik-http names Traefik's services SERVICE[:POOL][:hosts|:edges][:at:SERVER], and those of another
+    // node SERVICE[:http][:shared][:share|:at:SERVER].
+    private static final String PROVIDER = "@file";
+    private static final String AT = ":at:";
+
+    private final BackendsInRotation rotation;
+    private final Supplier<Map<String, List<String>>> traefik;
+    private final Map<ServiceName, List<Backend>> takenOut;
+    private @Nullable Map<String, List<BackendId>> containers;
+
+    /**
+     * Creates the mapping from Traefik's service names to backends. The names for this node's own containers come from
+     * Traefik's configuration.
+     *
+     * @param traefik the services under which Traefik counts each router's requests
+     * @param takenOut backends that the plan no longer has ready, and that may still have had requests
+     */
+    TraefikServiceBackends(
+            BackendsInRotation rotation, Supplier<Map<String, List<String>>> traefik, Set<Backend> takenOut) {
+        this.takenOut = takenOut.stream()
+                .collect(Collectors.groupingBy(backend -> backend.id().service()));
+        this.rotation = rotation;
+        this.traefik = traefik;
+    }
+
+    /**
+     * Returns the backends whose requests Traefik counts under this service name, as one set for each service of the
+     * plan.
+     */
+    Stream<Set<BackendId>> behind(String name) {
+        return Stream.concat(
+                rendered(name).stream(),
+                containers().getOrDefault(name, List.of()).stream().map(Set::of));
+    }
+
+    private Optional<Set<BackendId>> rendered(String name) {
+        if (!name.endsWith(PROVIDER)) {
+            return Optional.empty();
+        }
+        String[] poolAndServer =
+                name.substring(0, name.length() - PROVIDER.length()).split(AT, 2);
+        List<String> parts = List.of(poolAndServer[0].split(":", -1));
+        if (parts.size() > 1 && parts.getLast().equals("share")) {
+            return planned(parts.getFirst()).flatMap(service -> sharing(service, parts.contains("http")));
+        }
+        return planned(parts.getFirst())
+                // The user's file may name a container's own service like its host.
+                .filter(service ->
+                        service.service().route().isEmpty() || !containers().containsKey(name))
+                .filter(service -> !isCountedByHaproxy(service.service(), parts))
+                .map(service -> members(service)
+                        .filter(backend -> poolAndServer.length > 1
+                                ? backend.id().serverName().equals(poolAndServer[1])
+                                : isIn(parts.subList(1, parts.size()), backend, service.service()))
+                        .map(Backend::id)
+                        .collect(Collectors.toSet()))
+                .filter(backends -> !backends.isEmpty());
+    }
+
+    /** Returns the copies that share the visitors of this node's busy one; empty on the PROXY hop, where HAProxy counts each. */
+    private Optional<Set<BackendId>> sharing(BackendsInRotation.Members service, boolean second) {
+        return service.service()
+                .route()
+                .map(route ->
+                        second ? route.variants().getLast() : route.variants().getFirst())
+                .filter(variant -> variant.hopKind() == RouteVariant.HopKind.HEADERS)
+                .map(_ -> members(service).map(Backend::id).collect(Collectors.toSet()))
+                .filter(backends -> !backends.isEmpty());
+    }
+
+    private Stream<Backend> members(BackendsInRotation.Members service) {
+        return Stream.concat(
+                service.ready(), takenOut.getOrDefault(service.service().name(), List.of()).stream());
+    }
+
+    private Optional<BackendsInRotation.Members> planned(String name) {
+        try {
+            return Optional.ofNullable(rotation.services().get(new ServiceName(name)));
+        } catch (IllegalArgumentException usersOwn) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns true if this Traefik service hands its requests to a pool in HAProxy that chooses the owner. HAProxy's
+     * counters are used for those instead.
+     */
+    private static boolean isCountedByHaproxy(Service service, List<String> parts) {
+        return !parts.contains("http")
+                && service.route()
+                        .filter(route -> route.variants().getFirst().hopKind() == RouteVariant.HopKind.PROXY_POOL)
+                        .isPresent();
+    }
+
+    private static boolean isIn(List<String> pool, Backend backend, Service service) {
+        boolean remote = pool.contains("peers") || service.route().isPresent();
+        return !(backend.local() ? remote : pool.contains("local"))
+                && !pool.contains(backend.url().isPresent() ? "hosts" : "edges");
+    }
+
+    private Map<String, List<BackendId>> containers() {
+        if (containers == null) {
+            containers = findContainers(traefik.get());
+        }
+        return containers;
+    }
+
+    private Map<String, List<BackendId>> findContainers(Map<String, List<String>> countedByRouter) {
+        Map<String, List<BackendId>> found = new HashMap<>();
+        for (BackendsInRotation.Members service : rotation.services().values()) {
+            List<String> counted = service.service()
+                    .route()
+                    .map(route -> countedByRouter.get(route.router()))
+                    .orElse(List.of());
+            for (String name : counted) {
+                service.service().backends().stream()
+                        .filter(Backend::local)
+                        .forEach(backend -> found.computeIfAbsent(name, _ -> new ArrayList<>())
+                                .add(backend.id()));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+
+/**
+ * When this node last heard so many Sentinels that the rest could not elect a primary without them. Of three Sentinels
+ * that takes two, of two only one. Pure.
+ *
+ * @param answers when each counted Sentinel answered last
+ */
+record LastQuorumContact(Map<SentinelId, Instant> answers, Instant last) {
+    LastQuorumContact {
+        answers = Map.copyOf(answers);
+    }
+
+    static LastQuorumContact at(Instant now) {
+        return new LastQuorumContact(Map.of(), now);
+    }
+
+    LastQuorumContact after(SentinelUpdate.Viewed answer, SentinelQuorum quorum) {
+        Map<SentinelId, Instant> next = new HashMap<>(answers);
+        next.put(answer.sentinel(), answer.at());
+        next.keySet().retainAll(quorum.members());
+        Instant enough = next.values().stream()
+                .sorted(Comparator.reverseOrder())
+                .skip(Math.max(0, quorum.size() - quorum.majority()))
+                .findFirst()
+                .filter(last::isBefore)
+                .orElse(last);
+        return new LastQuorumContact(next, enough);
+    }
+}

@@ -1,0 +1,280 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
+import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.redis.ConnectionError;
+import org.bolabaden.outrider.support.redis.RedisConnection;
+import org.bolabaden.outrider.support.redis.Reply;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * A planned move of a primary that loses no acknowledged write. After a bare {@code SENTINEL FAILOVER} the old primary
+ * takes writes for ten seconds, and drops them when it becomes a replica. So, in this order:
+ *
+ * <ol>
+ *   <li>every other server that answers is a connected replica, for the sentinels may choose any of them;
+ *   <li>the primary holds writes back ({@code CLIENT PAUSE WRITE}), and the replicas reach its offset;
+ *   <li>the sentinels fail over, and the new primary is proven as usual;
+ *   <li>the old one is made its replica, and its clients are cut: what was held back fails unanswered.
+ * </ol>
+ *
+ * <p>The sentinels cannot do the last step in time: their hello is a {@code PUBLISH}, which the pause holds back with
+ * all that they send after it. A primary that cannot be paused is moved without the pause, with a warning. Blocks; one
+ * instance for one move.
+ */
+public final class PrimarySwitchover {
+    // How long to wait for all replicas to connect. A restarted former primary reports the role master for ten seconds,
+    // and must then synchronise.
+    private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(20);
+    // The wait is short, because Sentinels take a primary that is paused for down-after-milliseconds for dead.
+    private static final Duration LONGEST_CATCHING_UP = Duration.ofSeconds(1);
+    private static final Duration LONGEST_FAILOVER = Duration.ofSeconds(30);
+    // The pause of writes is renewed at each poll, so that it ends soon if this process dies.
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration LONGEST_ASKING = Duration.ofSeconds(5);
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+    private static final Duration LOOK = Duration.ofMillis(50);
+
+    private final SentinelConnector connector;
+    private final WatchedService watch;
+    private final Endpoint old;
+    private final Supplier<Optional<Endpoint>> offered;
+    private final EventSink events;
+    private final Consumer<String> unsafe;
+    private boolean paused;
+
+    /**
+     * Prepares one move of a primary.
+     *
+     * @param offered supplies the address of the primary that is proven now
+     */
+    public PrimarySwitchover(
+            SentinelConnector connector,
+            WatchedService watch,
+            Endpoint old,
+            Supplier<Optional<Endpoint>> offered,
+            EventSink events,
+            Consumer<String> unsafe) {
+        this.unsafe = unsafe;
+        this.connector = connector;
+        this.watch = watch;
+        this.old = old;
+        this.offered = offered;
+        this.events = events;
+    }
+
+    /** A server did not answer, or refused; or the move cannot go on. */
+    private static final class Failed extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Failed(String why) {
+            super(why, null, false, false);
+        }
+    }
+
+    /**
+     * Moves the primary to another server.
+     *
+     * @param forced whether to move even while a replica lacks writes
+     * @return why the move failed; empty if another primary is proven
+     */
+    public Optional<String> run(boolean forced) throws InterruptedException {
+        try {
+            holdWrites(forced);
+            failOver();
+            demote(awaitNext());
+            return Optional.empty();
+        } catch (Failed failed) {
+            return Optional.of(String.valueOf(failed.getMessage()));
+        } finally {
+            if (paused) {
+                // If this command fails, the pause runs out by itself.
+                tries(old, "CLIENT", "UNPAUSE");
+            }
+        }
+    }
+
+    private void holdWrites(boolean forced) throws Failed, InterruptedException {
+        List<Endpoint> replicas = new ArrayList<>();
+        for (Endpoint server : watch.listed().keySet()) {
+            // A server that does not answer is skipped: it could not be proven to be the primary either.
+            if (!server.equals(old) && tries(server, "ROLE").isPresent()) {
+                replicas.add(server);
+            }
+        }
+        Optional<Endpoint> behind = awaitOffset(replicas, 0, forced ? Duration.ZERO : LONGEST_CONNECTING);
+        if (behind.isEmpty() || forced) {
+            OptionalLong offset = pause();
+            if (offset.isEmpty()) {
+                return;
+            }
+            behind = awaitOffset(replicas, offset.getAsLong(), LONGEST_CATCHING_UP);
+        }
+        if (behind.isPresent()) {
+            String why = behind.get() + " does not have all writes of the primary " + old;
+            if (!forced) {
+                throw new Failed(why + ", and the sentinels of " + watch.service()
+                        + " might promote it: wait until it has caught up, or stop it; with force the primary is moved"
+                        + " anyway");
+            }
+            warn(why + ", and the move is forced");
+        }
+    }
+
+    /** Pauses writes and returns the primary's offset, or empty if the primary cannot be paused. */
+    private OptionalLong pause() throws Failed, InterruptedException {
+        try {
+            ask(old, pausing());
+        } catch (Failed refused) {
+            warn("CLIENT PAUSE WRITE: " + refused.getMessage() + "; it needs Redis 6.2, and a user with +client|pause");
+            return OptionalLong.empty();
+        }
+        paused = true;
+        OptionalLong offset = tries(old, "ROLE").map(PrimarySwitchover::offset).orElse(OptionalLong.empty());
+        if (offset.isEmpty()) {
+            throw new Failed("the primary " + old + " does not report its replication offset: try again");
+        }
+        return offset;
+    }
+
+    private static String[] pausing() {
+        return new String[] {"CLIENT", "PAUSE", Long.toString(PAUSE.toMillis()), "WRITE"};
+    }
+
+    private static OptionalLong offset(Reply role) {
+        return ReplyParser.offset(role.words());
+    }
+
+    /** Waits for the replicas, and returns the first one that is not connected and at this offset in time. */
+    private Optional<Endpoint> awaitOffset(List<Endpoint> replicas, long offset, Duration within)
+            throws InterruptedException {
+        Deadline end = Deadline.after(within);
+        for (Endpoint replica : replicas) {
+            while (!hasReached(replica, offset)) {
+                if (end.hasPassed()) {
+                    return Optional.of(replica);
+                }
+                rest();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasReached(Endpoint replica, long offset) throws InterruptedException {
+        return tries(replica, "ROLE")
+                .filter(role -> ReplyParser.role(role.words()).orElse(null) instanceof RedisRole.Replica)
+                .filter(role -> offset(role).orElse(-1) >= offset)
+                .isPresent();
+    }
+
+    private void failOver() throws Failed, InterruptedException {
+        renewPause();
+        try {
+            await(connector.failover(watch.service()));
+        } catch (Failed refused) {
+            throw new Failed("SENTINEL FAILOVER of " + watch.service() + ": " + refused.getMessage());
+        }
+    }
+
+    private Endpoint awaitNext() throws Failed, InterruptedException {
+        Deadline end = Deadline.after(LONGEST_FAILOVER);
+        while (!end.hasPassed()) {
+            Optional<Endpoint> next = offered.get().filter(one -> !one.equals(old));
+            if (next.isPresent()) {
+                return next.get();
+            }
+            rest();
+        }
+        throw new Failed("its sentinels have begun a failover of " + watch.service()
+                + ", and no new primary is confirmed after " + LONGEST_FAILOVER.toSeconds()
+                + " s: look at 'outrider failovers'");
+    }
+
+    /**
+     * Makes the old primary a replica and cuts its clients. The Sentinels skip both once it follows the new primary.
+     */
+    private void demote(Endpoint next) throws InterruptedException {
+        if (!paused) {
+            return;
+        }
+        // Clear the flag so that no CLIENT UNPAUSE is sent if REPLICAOF fails. While the old primary is not a replica,
+        // it would acknowledge the paused writes, which would be lost.
+        paused = false;
+        try {
+            String host = use(next, link -> Future.succeededFuture(link.remoteAddress()));
+            ask(old, "REPLICAOF", host, Integer.toString(next.port()));
+            paused = true;
+            // A server without a configuration file refuses this command, which does no harm.
+            tries(old, "CONFIG", "REWRITE");
+            ask(old, "CLIENT", "KILL", "TYPE", "normal");
+            ask(old, "CLIENT", "KILL", "TYPE", "pubsub");
+        } catch (Failed refused) {
+            warn("clients that are connected to " + old + " directly may go on writing there: " + refused.getMessage()
+                    + "; its user needs +replicaof and +client|kill");
+        }
+    }
+
+    private void rest() throws InterruptedException {
+        Thread.sleep(LOOK);
+        renewPause();
+    }
+
+    private void renewPause() throws InterruptedException {
+        if (paused) {
+            tries(old, pausing());
+        }
+    }
+
+    private void warn(String why) {
+        String warning = "acknowledged writes may be lost: " + why;
+        unsafe.accept(warning);
+        events.emit(Event.warn("primary_move_unsafe")
+                .service(watch.service().value())
+                .backend(old)
+                .reason(warning));
+    }
+
+    private Optional<Reply> tries(Endpoint server, String... command) throws InterruptedException {
+        try {
+            return Optional.of(ask(server, command));
+        } catch (Failed silent) {
+            return Optional.empty();
+        }
+    }
+
+    private Reply ask(Endpoint server, String... command) throws Failed, InterruptedException {
+        return use(server, link -> link.ask(ANSWER, command));
+    }
+
+    private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {
+        return await(connector.use(RoleSessions.place(watch.source(), server).orElseThrow(), what));
+    }
+
+    private static <T> T await(CompletionStage<T> answer) throws Failed, InterruptedException {
+        try {
+            return answer.toCompletableFuture().get(LONGEST_ASKING.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failed) {
+            throw new Failed(
+                    ConnectionError.why(Optional.ofNullable(failed.getCause()).orElse(failed)));
+        } catch (TimeoutException silent) {
+            throw new Failed("no answer within " + LONGEST_ASKING.toSeconds() + " s");
+        }
+    }
+}

@@ -1,0 +1,391 @@
+package org.bolabaden.outrider.health.sentinel.sessions;
+
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.PrimarySource;
+import org.bolabaden.outrider.config.registry.SentinelSettings;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.sentinel.answers.MasterView;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
+import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
+import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.observe.Event;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.redis.ConnectionTarget;
+import org.bolabaden.outrider.support.redis.RedisConnector;
+
+/**
+ * Holds the sessions to all Sentinels: those in the registry, and those that they know. One session serves all services
+ * that use the same login and TLS setting. Confined to its event loop; any thread may read the snapshot.
+ */
+final class SentinelSessions {
+    // A discovered Sentinel's session is kept this long, so that it survives a short silence of those that report it.
+    private static final Duration KEPT = Duration.ofSeconds(30);
+    // A Sentinel that was never reached is not reported as lost for this long, since connecting takes a moment.
+    private static final Duration START = Duration.ofSeconds(3);
+
+    private final RedisConnector dialer;
+    private final HostResolver names;
+    private final UpdateBuffer out;
+    private final InstantSource clock;
+    private final EventSink events;
+    private final Map<ConnectionTarget, Member> members = new HashMap<>();
+    private Map<ServiceName, TrackedMaster> followed = Map.of();
+    private Map<ServiceName, SentinelSettings> settings = Map.of();
+    private Set<ServiceName> urgent = Set.of();
+    private boolean looksAgain;
+    private final Published<List<ConnectionStatus>> reached = new Published<>(List.of());
+    private final Published<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts = new Published<>(Map.of());
+
+    /** One Sentinel, reached with one login and TLS setting. */
+    private static final class Member {
+        private final SentinelSession session;
+        private final Map<ServiceName, SentinelSignalSequencer> relays = new HashMap<>();
+        private final Map<ServiceName, Map<SentinelId, Endpoint>> others = new HashMap<>();
+        private final Map<ServiceName, SentinelFacts> facts = new HashMap<>();
+        private final Map<ServiceName, String> silent = new HashMap<>();
+        private final Set<ServiceName> unresolved = new HashSet<>();
+        private Instant wantedAt;
+        private Instant since;
+        private boolean up;
+        private boolean reportedLost;
+        private boolean reportedNotSubscribed;
+        private String reason = "not reached yet";
+
+        private Member(SentinelSession session, Instant now) {
+            this.session = session;
+            this.wantedAt = now;
+            this.since = now;
+        }
+
+        private WantedSentinels.Witness witness() {
+            return new WantedSentinels.Witness(session.place().address(), session.id(), others);
+        }
+    }
+
+    SentinelSessions(
+            RedisConnector dialer, HostResolver names, UpdateBuffer out, InstantSource clock, EventSink events) {
+        this.dialer = dialer;
+        this.names = names;
+        this.out = out;
+        this.clock = clock;
+        this.events = events;
+    }
+
+    /**
+     * Asks the Sentinels about these services from now on.
+     *
+     * @param soon the services whose primary may change soon
+     */
+    void follow(Collection<WatchedService> watches, Set<ServiceName> soon) {
+        Map<ServiceName, TrackedMaster> next = new HashMap<>();
+        Map<ServiceName, SentinelSettings> how = new HashMap<>();
+        for (WatchedService watch : watches) {
+            if (watch.source() instanceof PrimarySource.Sentinels sentinels) {
+                next.put(watch.service(), TrackedMaster.of(watch, sentinels.settings()));
+                how.put(watch.service(), sentinels.settings());
+            }
+        }
+        followed = next;
+        settings = how;
+        urgent = Set.copyOf(soon);
+        arrange();
+    }
+
+    /** Opens and closes sessions to match the configured and discovered Sentinels. */
+    private void arrange() {
+        Instant now = clock.instant();
+        Map<ConnectionTarget, Set<ServiceName>> wanted = new WantedSentinels(
+                        members.values().stream().map(Member::witness).toList())
+                .of(settings);
+        wanted.forEach((place, services) -> {
+            Member member = members.get(place);
+            if (member == null) {
+                member = new Member(new SentinelSession(place, dialer, this), now);
+                members.put(place, member);
+                member.session.connect();
+            }
+            member.wantedAt = now;
+        });
+        for (Member member : List.copyOf(members.values())) {
+            Set<ServiceName> services = wanted.get(member.session.place());
+            if (services != null) {
+                assign(member, services);
+            } else if (now.isAfter(member.wantedAt.plus(KEPT)) || !stillFollowed(member)) {
+                members.remove(member.session.place());
+                member.relays.values().forEach(relay -> relay.lost(now));
+                member.session.close();
+            } else {
+                later();
+            }
+        }
+        publishStatus();
+    }
+
+    /** Schedules another review of the Sentinel connections, which closes those that are still unneeded by then. */
+    private void later() {
+        if (!looksAgain) {
+            looksAgain = true;
+            dialer.vertx().setTimer(KEPT.toMillis() + 1, fired -> {
+                looksAgain = false;
+                arrange();
+            });
+        }
+    }
+
+    private boolean stillFollowed(Member member) {
+        return member.relays.keySet().stream().anyMatch(settings::containsKey);
+    }
+
+    private void assign(Member member, Set<ServiceName> services) {
+        Instant now = clock.instant();
+        member.relays.keySet().stream()
+                .filter(service -> !services.contains(service))
+                .toList()
+                .forEach(service -> {
+                    Optional.ofNullable(member.relays.remove(service)).ifPresent(relay -> relay.lost(now));
+                    member.others.remove(service);
+                    member.facts.remove(service);
+                    member.silent.remove(service);
+                    member.unresolved.remove(service);
+                });
+        services.forEach(service -> member.relays.computeIfAbsent(
+                service,
+                name -> new SentinelSignalSequencer(
+                        member.session.place().address(), signal -> out.offer(new ServiceUpdate(name, signal)))));
+        member.session.about(
+                services.stream()
+                        .map(followed::get)
+                        .flatMap(Stream::ofNullable)
+                        .map(TrackedMaster::master)
+                        .collect(Collectors.toSet()),
+                services.stream().filter(urgent::contains).collect(Collectors.toSet()));
+        member.relays.values().forEach(SentinelSignalSequencer::settled);
+    }
+
+    /** Records that the Sentinel is subscribed to, has given its id, and answers. */
+    void up(SentinelSession session, SentinelId id) {
+        of(session).ifPresent(member -> {
+            Instant now = clock.instant();
+            member.up = true;
+            member.since = now;
+            member.reason = "";
+            if (member.reportedLost) {
+                member.reportedLost = false;
+                events.emit(Event.info("sentinel_found")
+                        .backend(session.place().address())
+                        .change("lost", "up")
+                        .reason("it answers again"));
+            }
+            publishStatus();
+        });
+    }
+
+    /**
+     * Passes on a Sentinel's view of a master and the other Sentinels that it knows, with its spelling of addresses.
+     */
+    void viewed(SentinelSession session, String master, MasterView view, Map<SentinelId, Endpoint> others) {
+        of(session).ifPresent(member -> {
+            boolean room = true;
+            for (ServiceName service : concerned(member, master)) {
+                room &= viewed(member, service, view, others);
+            }
+            if (!room) {
+                session.ask();
+            }
+        });
+    }
+
+    private boolean viewed(Member member, ServiceName service, MasterView view, Map<SentinelId, Endpoint> others) {
+        Optional<SentinelId> id = member.session.id();
+        TrackedMaster about = followed.get(service);
+        SentinelSignalSequencer relay = member.relays.get(service);
+        if (id.isEmpty() || about == null || relay == null) {
+            return true;
+        }
+        Map<SentinelId, Endpoint> known = new HashMap<>();
+        others.forEach((other, address) -> known.put(other, names.canonical(address, about.sentinels())));
+        member.silent.remove(service);
+        member.unresolved.remove(service);
+        if (!known.equals(member.others.put(service, known))) {
+            // This Sentinel's list of other Sentinels has changed, so work out again which ones to connect to.
+            dialer.vertx().runOnContext(later -> arrange());
+        }
+        return relay.viewed(clock.instant(), id.get(), about.canonical(view, names), known);
+    }
+
+    /** Records what the Sentinel says about its readiness to replace that master. */
+    void learned(SentinelSession session, String master, SentinelFacts said) {
+        of(session).ifPresent(member -> {
+            for (ServiceName service : concerned(member, master)) {
+                Optional.ofNullable(followed.get(service))
+                        .ifPresent(about -> member.facts.put(service, said.canonical(about, names)));
+            }
+            publishStatus();
+        });
+    }
+
+    /** Warns once that the login may ask the Sentinel but not subscribe, so that its events are missed. */
+    void deaf(SentinelSession session, String why) {
+        of(session).filter(member -> !member.reportedNotSubscribed).ifPresent(member -> {
+            member.reportedNotSubscribed = true;
+            events.emit(Event.warn("sentinel_not_subscribed")
+                    .backend(session.place().address())
+                    .reason(why
+                            + "; Outrider polls this Sentinel every second instead,"
+                            + " so a failover is noticed later: give Outrider's user"
+                            + " allchannels and +psubscribe"));
+        });
+    }
+
+    /** Warns that the Sentinel cannot resolve its primary's name. Its previous view stays in force. */
+    void nowhere(SentinelSession session, String master) {
+        of(session)
+                .ifPresent(member -> concerned(member, master).stream()
+                        .filter(member.unresolved::add)
+                        .forEach(service -> events.emit(Event.warn("sentinel_primary_unresolved")
+                                .backend(session.place().address())
+                                .service(service.value())
+                                .reason("this Sentinel cannot resolve its primary's name: look at that machine's name"
+                                        + " server, or set 'sentinel announce-hostnames yes'"))));
+    }
+
+    /** Records that the Sentinel monitors no master of that name. */
+    void unknown(SentinelSession session, String master) {
+        of(session).ifPresent(member -> {
+            for (ServiceName service : concerned(member, master)) {
+                member.facts.remove(service);
+                if (member.silent.put(service, "it monitors no master called " + master) == null) {
+                    publishStatus();
+                }
+                Optional.ofNullable(member.relays.get(service)).ifPresent(relay -> relay.lost(clock.instant()));
+                member.others.remove(service);
+            }
+        });
+    }
+
+    void heard(SentinelSession session, SentinelEvent event) {
+        Optional<SentinelId> id = session.id();
+        if (id.isEmpty()) {
+            return;
+        }
+        of(session)
+                .ifPresent(member -> member.relays.forEach((service, relay) -> {
+                    TrackedMaster about = followed.get(service);
+                    if (about != null && !member.silent.containsKey(service) && about.concerns(event)) {
+                        relay.heard(clock.instant(), id.get(), about.canonical(event, names));
+                    }
+                }));
+    }
+
+    /** Records that the connection to the Sentinel was lost, or could not be made. */
+    void down(SentinelSession session, String why) {
+        of(session).ifPresent(member -> {
+            Instant now = clock.instant();
+            if (member.up) {
+                member.up = false;
+                member.since = now;
+            }
+            boolean toTell = !member.reportedLost
+                    && (!member.reason.equals("not reached yet") || now.isAfter(member.since.plus(START)));
+            if (toTell) {
+                member.reportedLost = true;
+                events.emit(Event.warn("sentinel_lost")
+                        .backend(session.place().address())
+                        .change("up", "lost")
+                        .reason(why));
+            }
+            if (member.reportedLost) {
+                member.reason = why;
+            }
+            member.others.clear();
+            member.facts.clear();
+            member.relays.values().forEach(relay -> relay.lost(now));
+            publishStatus();
+        });
+    }
+
+    private Optional<Member> of(SentinelSession session) {
+        return Optional.ofNullable(members.get(session.place())).filter(member -> member.session == session);
+    }
+
+    private List<ServiceName> concerned(Member member, String master) {
+        List<ServiceName> services = new ArrayList<>(1);
+        for (ServiceName service : member.relays.keySet()) {
+            TrackedMaster about = followed.get(service);
+            if (about != null && about.master().equals(master)) {
+                services.add(service);
+            }
+        }
+        return services;
+    }
+
+    private void publishStatus() {
+        List<ConnectionStatus> all = new ArrayList<>();
+        Map<ServiceName, Map<Endpoint, SentinelFacts>> said = new HashMap<>();
+        members.values().forEach(member -> {
+            member.facts.forEach((service, one) -> said.computeIfAbsent(service, _ -> new HashMap<>())
+                    .put(member.session.place().address(), one));
+            Optional<String> wrong =
+                    member.up ? member.silent.values().stream().findFirst() : Optional.of(member.reason);
+            all.add(new ConnectionStatus(
+                    member.session.place().address(),
+                    member.relays.keySet(),
+                    member.up,
+                    member.since,
+                    member.session.id(),
+                    wrong));
+        });
+        reached.set(List.copyOf(all));
+        facts.set(said);
+    }
+
+    /**
+     * Asks the Sentinels in turn to fail over the service's master until one does; else fails with the last refusal.
+     */
+    Future<Void> failover(ServiceName service) {
+        TrackedMaster about = followed.get(service);
+        if (about == null) {
+            return Future.failedFuture("no sentinels are configured for " + service);
+        }
+        Future<Void> done = Future.failedFuture("no sentinel of " + service + " is connected");
+        for (Member member : members.values()) {
+            if (member.up && member.relays.containsKey(service)) {
+                done = done.recover(refused -> member.session.failover(about.master()));
+            }
+        }
+        return done;
+    }
+
+    /** Returns the state of the connection to each Sentinel. Any thread may call it. */
+    List<ConnectionStatus> reached() {
+        return reached.get();
+    }
+
+    /** Returns what each connected Sentinel has said about the service's master. Any thread may call it. */
+    Map<Endpoint, SentinelFacts> facts(ServiceName service) {
+        return facts.get().getOrDefault(service, Map.of());
+    }
+
+    void close() {
+        members.values().forEach(member -> member.session.close());
+        members.clear();
+    }
+}

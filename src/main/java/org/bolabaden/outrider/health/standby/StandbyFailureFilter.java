@@ -1,0 +1,164 @@
+package org.bolabaden.outrider.health.standby;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.health.followed.HaproxyServerReport;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.probe.ProbeListener;
+import org.bolabaden.outrider.health.probe.ProbeResult;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+
+/**
+ * Sits before the verdicts, and turns the failed check of a standby into an absence, which is no fault. Thread-safe.
+ *
+ * <p>Patroni declines in the same way when its PostgreSQL is dead, so the port of such a standby is tried too.
+ */
+public final class StandbyFailureFilter implements ProbeListener, Stage {
+    private static final Duration PORT_PAUSE = Duration.ofSeconds(5);
+
+    private final Function<BackendId, Optional<BackendHealth>> health;
+    private final Function<Backend, CompletionStage<ProbeResult>> prober;
+    private final ProbeListener judge;
+    private final RoleCheckedServices pools = new RoleCheckedServices();
+    private final Map<BackendId, Instant> portTriedAt = new HashMap<>();
+    private final Set<BackendId> portClosed = ConcurrentHashMap.newKeySet();
+    private volatile Map<BackendId, HaproxyServerReport> reports = Map.of();
+    private Map<ServiceName, Service> services = Map.of();
+    private int fall = 1;
+
+    /**
+     * Creates a watch that knows no service yet.
+     *
+     * @param prober makes one check beside the schedule
+     */
+    public StandbyFailureFilter(
+            Function<BackendId, Optional<BackendHealth>> health,
+            Function<Backend, CompletionStage<ProbeResult>> prober,
+            ProbeListener judge) {
+        this.health = health;
+        this.prober = prober;
+        this.judge = judge;
+    }
+
+    @Override
+    public synchronized void configure(Configuration running) {
+        fall = running.settings().healthChecks().consecutiveFailures();
+        services = running.registry().services().values().stream()
+                .filter(service -> service.backends().size() > 1
+                        && !service.isExclusive()
+                        && service.readsOf().isEmpty()
+                        && service.route().isEmpty())
+                .collect(Collectors.toMap(Service::name, service -> service));
+        portTriedAt.clear();
+        portClosed.removeIf(id -> health.apply(id).isEmpty());
+    }
+
+    /** Takes what HAProxy says of its servers now. */
+    public synchronized void reported(Map<BackendId, HaproxyServerReport> all, Instant now) {
+        reports = all;
+        pools.observe(services.values(), all, now);
+    }
+
+    @Override
+    public Duration onResult(Backend backend, ProbeResult result) {
+        HaproxyServerReport report = reports.get(backend.id());
+        Optional<FailureReason> other = result.passed() && (report == null || !report.declines())
+                ? Optional.empty()
+                : review(backend, result, Optional.ofNullable(report));
+        if (other.isEmpty()) {
+            return judge.onResult(backend, result);
+        }
+        Duration delay = judge.onResult(backend, result.failing(other.get()));
+        Duration interval = backend.check().schedule().interval();
+        if (other.get().equals(FailureReason.STANDBY_IN_HAPROXY)) {
+            // Only HAProxy's check lets this server in, and its report of a promotion starts a check at once.
+            return interval;
+        }
+        // A promotion is to be seen as soon as a recovery.
+        return other.get().isStandby() ? interval.dividedBy(2) : delay;
+    }
+
+    private synchronized Optional<FailureReason> review(
+            Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
+        return Optional.ofNullable(services.get(backend.id().service()))
+                .flatMap(service -> standby(service, backend, result, report))
+                .map(why -> RoleChecks.isPostgres(backend, report) && isPortClosed(backend, result.at())
+                        ? new FailureReason(FailureReason.Kind.REFUSED)
+                        : why);
+    }
+
+    private Optional<FailureReason> standby(
+            Service service, Backend backend, ProbeResult result, Optional<HaproxyServerReport> report) {
+        boolean passesOurs = result.failure()
+                .filter(why -> !why.kind().equals(FailureReason.Kind.HAPROXY))
+                .isEmpty();
+        boolean aboutHealth = RoleChecks.asksForHealth(backend.check()) && !result.passed();
+        if (!RoleChecks.byFiles(service)
+                .orElseGet(() -> !aboutHealth
+                        && report.filter(one -> pools.asksRole(backend, one)).isPresent())) {
+            return Optional.empty();
+        }
+        boolean declinesOurs = RoleChecks.declines(backend.check(), result);
+        if (report.filter(HaproxyServerReport::declines).isPresent()
+                && (declinesOurs || (passesOurs && !RoleChecks.isSealedVault(backend.check(), result)))) {
+            return Optional.of(FailureReason.STANDBY_IN_HAPROXY);
+        }
+        return declinesOurs && !passesOurs && mayGoOut(service, backend)
+                ? Optional.of(FailureReason.STANDBY)
+                : Optional.empty();
+    }
+
+    /** An absence acts at once, so a serving backend first gets its usual tries. A check that has never passed takes no backend out. */
+    private boolean mayGoOut(Service service, Backend backend) {
+        BackendHealth known = health.apply(backend.id()).orElse(null);
+        if (known == null || !known.verdict().alive()) {
+            return true;
+        }
+        int failures = known.state() instanceof BackendHealth.State.Falling falling ? falling.failures() : 0;
+        return failures + 1 >= fall
+                && service.backends().stream()
+                        .flatMap(one -> health.apply(one.id()).stream())
+                        .anyMatch(one -> one.verdict().alive() && !one.verdict().adopted());
+    }
+
+    private boolean isPortClosed(Backend backend, Instant now) {
+        BackendId id = backend.id();
+        if (Duration.between(portTriedAt.getOrDefault(id, Instant.MIN), now)
+                        .abs()
+                        .compareTo(PORT_PAUSE)
+                >= 0) {
+            portTriedAt.put(id, now);
+            var _ = prober.apply(backend.with(new Check.Tcp(backend.check().schedule())))
+                    .thenAccept(port -> {
+                        if (port.failure()
+                                .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))
+                                .isPresent()) {
+                            portClosed.add(id);
+                        } else {
+                            portClosed.remove(id);
+                        }
+                    });
+        }
+        return portClosed.contains(id);
+    }
+
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        return judge.oneMore(backend, failed);
+    }
+}

@@ -1,0 +1,80 @@
+package org.bolabaden.outrider.health.verdicts;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.PeerList;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.settings.HealthRules.IsolationGuard;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.values.Weight;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * The hosts that this node probes, besides other backends, to find out whether it is cut off: those in the settings,
+ * the other nodes' Outriders, and the default gateways. It tries to connect, and counts even a refusal as an answer.
+ */
+public final class ReachabilityTargets {
+    static final int MAX = 24;
+
+    // Any port will do if the gateway refuses closed ports; if it drops such packets, these are the likeliest to be
+    // open.
+    private static final List<Integer> GATEWAY_PORTS = List.of(53, 80);
+    private static final Check ASKED = new Check.Tcp(new Check.Schedule(Duration.ofSeconds(1), Duration.ofMillis(500)));
+    private static final ServiceName SERVICE = new ServiceName("outrider.witness");
+
+    private ReachabilityTargets() {}
+
+    /**
+     * Returns up to {@value #MAX} hosts to probe as a test of this node's network: the configured ones, then peers,
+     * then gateways.
+     */
+    public static List<Endpoint> of(NodeSettings settings, Registry registry, List<InetAddress> gateways) {
+        Set<Endpoint> all = new LinkedHashSet<>(settings.healthChecks()
+                .judgement()
+                .isolation()
+                .map(IsolationGuard::witnesses)
+                .orElse(List.of()));
+        peers(settings, registry).forEach(all::add);
+        gateways.forEach(
+                gateway -> GATEWAY_PORTS.forEach(port -> all.add(new Endpoint(gateway.getHostAddress(), port))));
+        return all.stream().limit(MAX).toList();
+    }
+
+    private static Stream<Endpoint> peers(NodeSettings settings, Registry registry) {
+        return PeerList.of(settings, registry).values().stream().flatMap(url -> endpoint(url).stream());
+    }
+
+    private static Optional<Endpoint> endpoint(URI url) {
+        String host = url.getHost();
+        if (host == null) {
+            return Optional.empty();
+        }
+        int port = url.getPort() > 0 ? url.getPort() : "https".equals(url.getScheme()) ? 443 : 80;
+        return Optional.of(new Endpoint(host.startsWith("[") ? host.substring(1, host.length() - 1) : host, port));
+    }
+
+    /** Wraps a witness as a backend outside the registry, so that the probe engine can check it. */
+    public static Backend asked(Endpoint witness) {
+        return new Backend(
+                new BackendId(SERVICE, witness),
+                new NodeName(witness.host()),
+                witness,
+                false,
+                Weight.DEFAULT,
+                Optional.empty(),
+                UpstreamTls.DEFAULT,
+                ASKED);
+    }
+}

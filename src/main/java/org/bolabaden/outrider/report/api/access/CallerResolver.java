@@ -1,0 +1,143 @@
+package org.bolabaden.outrider.report.api.access;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.support.process.SocketOwners;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the origin of a request. A connection from 127.0.0.1 does not prove that the client is on this machine,
+ * because a local proxy gives that address to all of its clients.
+ */
+@ApplicationScoped
+public class CallerResolver {
+    private static final Path CONTAINER_USERS = Path.of("/etc/subuid");
+    private static final Path SELF = Path.of("/proc/self");
+    // A request counts as forwarded, with this reason, if its connection closed before its user was found. A proxy
+    // disconnects when its client does.
+    private static final String GONE = "the client has disconnected";
+
+    private final Stages stages;
+
+    CallerResolver(Stages stages) {
+        this.stages = stages;
+    }
+
+    /** Returns whether the request came over the command socket. This is cheap, and safe on any thread. */
+    public static boolean isOperator(HttpServerRequest request) {
+        SocketAddress remote = request.remoteAddress();
+        return remote != null && remote.isDomainSocket();
+    }
+
+    /** Returns the client's address, as it is used in messages and limits. */
+    static String address(HttpServerRequest request) {
+        SocketAddress remote = request.remoteAddress();
+        String address = remote == null ? null : remote.hostAddress();
+        return address == null ? "unknown" : address;
+    }
+
+    /**
+     * Returns whether the client is on this machine, judged by the request's address and headers only. That is enough
+     * for the health routes, which service accounts call too. This is cheap, and safe on any thread.
+     */
+    public boolean isMonitorHere(HttpServerRequest request) {
+        return SameOriginCheck.isLoopback(address(request))
+                && ProxiedRequestDetector.ofMonitor(
+                                request, stages.settings().api().listen())
+                        .isEmpty();
+    }
+
+    /**
+     * Returns the origin of a request. It reads the kernel's connection table, so it is used only for changes, on a
+     * worker thread.
+     */
+    Caller of(HttpServerRequest request) {
+        if (isOperator(request)) {
+            return new Caller.Operator();
+        }
+        if (!SameOriginCheck.isLoopback(address(request))) {
+            return new Caller.Elsewhere();
+        }
+        return ProxiedRequestDetector.of(request, stages.settings().api().listen())
+                .or(() -> owner(request))
+                .<Caller>map(Caller.Forwarded::new)
+                .orElseGet(Caller.InPerson::new);
+    }
+
+    /**
+     * Returns evidence of forwarding from the user that owns the connection. It is empty if that user is a person, or
+     * if the kernel does not say.
+     */
+    private static Optional<String> owner(HttpServerRequest request) {
+        Optional<InetSocketAddress> client = endpoint(request.remoteAddress());
+        Optional<InetSocketAddress> server = endpoint(request.localAddress());
+        return client.isEmpty() || server.isEmpty() ? Optional.of(GONE) : owner(client.get(), server.get());
+    }
+
+    private static Optional<String> owner(InetSocketAddress client, InetSocketAddress server) {
+        try {
+            // List this process's sockets before reading the kernel's connection table. If the caller is one of this
+            // sidecar's own health checks and disconnects in between, it then counts as gone, not as a local user.
+            Set<String> open = SocketOwners.openHere();
+            SocketOwners owners = SocketOwners.read(client, server);
+            if (owners.isEmpty()) {
+                // The kernel's table is unusable: it does not even show this sidecar's listener.
+                return Optional.empty();
+            }
+            Optional<Integer> caller = owners.caller(client, server);
+            if (caller.isEmpty()) {
+                return Optional.of(GONE);
+            }
+            if (owners.isThisProcess(open, client, server)) {
+                return Optional.of("it is this sidecar's own health check");
+            }
+            return caller.filter(CallerResolver::isService)
+                    .map(uid ->
+                            "its connection is that of the service account with uid " + Integer.toUnsignedString(uid));
+        } catch (IOException untold) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns one end of a connection. It is empty if the connection has closed, and so reports a wildcard address or
+     * none.
+     */
+    private static Optional<InetSocketAddress> endpoint(@Nullable SocketAddress address) {
+        String host = address == null ? null : address.hostAddress();
+        if (address == null || host == null || address.port() < 1) {
+            return Optional.empty();
+        }
+        return Optional.of(new InetSocketAddress(InetAddress.ofLiteral(host), address.port()))
+                .filter(place -> !place.getAddress().isAnyLocalAddress());
+    }
+
+    private static boolean isService(int uid) {
+        try (Stream<String> ranges = Files.lines(CONTAINER_USERS, StandardCharsets.ISO_8859_1)) {
+            return ServiceAccounts.isOne(uid, ownUid(), ranges);
+        } catch (IOException | UncheckedIOException none) {
+            return ServiceAccounts.isOne(uid, ownUid(), Stream.empty());
+        }
+    }
+
+    /** Returns this process's uid, or root's if the kernel does not say. */
+    private static int ownUid() {
+        try {
+            return (Integer) Files.getAttribute(SELF, "unix:uid");
+        } catch (IOException untold) {
+            return 0;
+        }
+    }
+}

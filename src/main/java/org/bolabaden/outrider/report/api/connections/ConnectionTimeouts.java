@@ -1,0 +1,247 @@
+package org.bolabaden.outrider.report.api.connections;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.support.internals.HttpInternals;
+import org.bolabaden.outrider.support.observe.AlignedTicks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes connections that are idle or too slow. A request that arrives byte by byte looks busy to an idle timeout, so
+ * time is measured here from the end of the last request, whatever has arrived since.
+ *
+ * <p>It also limits unsent responses. A response is written to memory at once, so that a stalled client holds no
+ * thread, and all unsent responses share one limit. Beyond it, the connections that have been stalled longest are
+ * closed.
+ */
+@ApplicationScoped
+public class ConnectionTimeouts {
+    /** The time limit from a new connection to the end of its first request's headers. */
+    static final Duration FIRST = Duration.ofSeconds(10);
+    /**
+     * The time limit from the end of a request to the end of the next one's headers. Peers poll at least once a minute.
+     */
+    static final Duration NEXT = Duration.ofSeconds(75);
+    /** The time limit for receiving a request's body, which is only a line or two. */
+    static final Duration BODY = Duration.ofSeconds(10);
+    /**
+     * The time limit for a response. A reload takes up to a minute, and a client that has not read the response by this
+     * time does not want it.
+     */
+    static final Duration ANSWER = Duration.ofMinutes(3);
+
+    /** The limit on the unsent bytes of all responses together: a quarter of the heap on the JVM. */
+    static final long MAX_UNSENT = 16L << 20;
+    /**
+     * The unsent bytes of one response at which its writer has to wait: a scrape of about 10,000 backends. The total
+     * exceeds {@link #MAX_UNSENT} before all {@link GetConcurrencyLimit#AT_ONCE} writers wait.
+     */
+    static final int MAX_UNSENT_OF_ONE = 8 << 20;
+
+    private static final Duration LOOK = Duration.ofSeconds(1);
+    // The pause while only peers ask. It is shorter than every time limit.
+    private static final Duration IDLE_LOOK = Duration.ofSeconds(8);
+
+    private final Vertx vertx;
+    private final GetConcurrencyLimit turns;
+    // Peers have their own queue, so that a busy reader cannot make another node take this one for dead.
+    private final GetConcurrencyLimit peers;
+    private final Map<HttpConnection, Visit> visits = new ConcurrentHashMap<>();
+    // These two are guarded by this object's lock.
+    private long timer = -1;
+    private boolean looksSoon;
+
+    private record State(@Nullable HttpServerRequest first, boolean came, long sinceNanos) {}
+
+    /** The bytes of a connection that its client has not read yet. */
+    private record Unsent(HttpConnection connection, long bytes, long sinceNanos) {}
+
+    /** The state of one connection: its unanswered requests, and when that state last changed. */
+    private static final class Visit {
+        private final Deque<HttpServerRequest> open = new ArrayDeque<>();
+        private long sinceNanos = System.nanoTime();
+        private boolean came;
+
+        synchronized void begin(HttpServerRequest request) {
+            open.add(request);
+            came = true;
+            sinceNanos = System.nanoTime();
+        }
+
+        synchronized void end(HttpServerRequest request) {
+            open.remove(request);
+            sinceNanos = System.nanoTime();
+        }
+
+        // The request is queried outside this object's lock, to avoid a deadlock: the query takes the connection's
+        // lock, which the end handler holds.
+        boolean isOverdue(long nowNanos, boolean unsent) {
+            State now = state();
+            HttpServerRequest first = now.first();
+            Duration patience =
+                    first == null ? unsent ? ANSWER : now.came() ? NEXT : FIRST : !first.isEnded() ? BODY : ANSWER;
+            return !(first != null && GetConcurrencyLimit.isStream(first.response()))
+                    && nowNanos - now.sinceNanos() > patience.toNanos();
+        }
+
+        boolean servesReader() {
+            HttpServerRequest first = state().first();
+            return first != null && !isOfPeer(first);
+        }
+
+        private synchronized State state() {
+            return new State(open.peek(), came, sinceNanos);
+        }
+    }
+
+    public ConnectionTimeouts(Vertx vertx) {
+        this.vertx = vertx;
+        turns = new GetConcurrencyLimit(vertx);
+        peers = new GetConcurrencyLimit(vertx);
+    }
+
+    /** Has the connections looked at within a second. */
+    private synchronized void lookSoon() {
+        if (!looksSoon) {
+            lookWithin(LOOK);
+        }
+    }
+
+    private synchronized void lookWithin(Duration time) {
+        vertx.cancelTimer(timer);
+        looksSoon = time.equals(LOOK);
+        timer = vertx.setTimer(AlignedTicks.millisToNext(time), _ -> look());
+    }
+
+    private void look() {
+        lookWithin(IDLE_LOOK);
+        closeOverdue();
+        long next = System.nanoTime() + IDLE_LOOK.toNanos();
+        if (visits.entrySet().stream()
+                .anyMatch(one -> unsent(one.getKey()) > 0
+                        || one.getValue().servesReader()
+                        || one.getValue().isOverdue(next, false))) {
+            lookSoon();
+        }
+    }
+
+    private static boolean isOfPeer(HttpServerRequest request) {
+        return NodeReportJson.PATH.equals(request.path());
+    }
+
+    /** Begins to track a new connection. */
+    public void opened(HttpConnection connection) {
+        visits.put(connection, new Visit());
+        HttpInternals.limitUnsent(connection, MAX_UNSENT_OF_ONE);
+        connection.closeHandler(closed -> {
+            visits.remove(connection);
+            lookSoon();
+        });
+        lookSoon();
+    }
+
+    /** Records a request whose headers are complete. */
+    public void requested(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        Visit visit = visits.get(request.connection());
+        if (visit != null) {
+            visit.begin(request);
+            context.addEndHandler(done -> visit.end(request));
+        }
+        if (!isOfPeer(request)) {
+            lookSoon();
+        }
+    }
+
+    /** Marks the request's connection as authenticated, by a valid token or another proof. Any thread may call this. */
+    public void proven(HttpServerRequest request) {
+        ConnectionCountLimit.proven(HttpInternals.channel(request.connection()));
+    }
+
+    /** Queues an API request, so that only a few are answered at once. Call it on the request's event loop. */
+    public void inTurn(RoutingContext context) {
+        (isOfPeer(context.request()) ? peers : turns).await(context);
+    }
+
+    private void closeOverdue() {
+        long now = System.nanoTime();
+        visits.forEach((connection, visit) -> {
+            if (visit.isOverdue(now, unsent(connection) > 0)) {
+                hangUp(connection);
+            }
+        });
+        turns.forgetGone();
+        peers.forgetGone();
+        makeRoom();
+    }
+
+    /**
+     * Makes room for another response, by closing stalled connections while the unsent bytes exceed the limit. Any
+     * thread may call this.
+     */
+    void makeRoom() {
+        long all =
+                visits.keySet().stream().mapToLong(ConnectionTimeouts::unsent).sum();
+        if (all <= MAX_UNSENT) {
+            return;
+        }
+        List<Unsent> longestFirst = visits.entrySet().stream()
+                .map(entry -> new Unsent(
+                        entry.getKey(),
+                        unsent(entry.getKey()),
+                        entry.getValue().state().sinceNanos()))
+                .filter(one -> one.bytes() > 0)
+                .sorted(Comparator.comparingLong(Unsent::sinceNanos))
+                .toList();
+        for (Unsent one : longestFirst) {
+            if (all > MAX_UNSENT) {
+                hangUp(one.connection());
+                all -= one.bytes();
+            }
+        }
+    }
+
+    /** Returns how many bytes of responses are waiting to be sent on the connection. */
+    static long unsent(HttpConnection connection) {
+        return unsent(HttpInternals.channel(connection));
+    }
+
+    private static long unsent(Channel channel) {
+        ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
+        return waiting == null ? 0 : waiting.totalPendingWriteBytes();
+    }
+
+    /**
+     * Closes the channel directly. Vert.x's own close waits until all data is sent, which never happens with a stalled
+     * client.
+     */
+    private static void hangUp(HttpConnection connection) {
+        hangUp(HttpInternals.channel(connection));
+    }
+
+    static void hangUp(Channel channel) {
+        if (unsent(channel) > 0) {
+            // Discard the unsent data, or the kernel would keep offering it to the client for minutes.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
+        var _ = channel.close();
+    }
+
+    static boolean isOpen(HttpConnection connection) {
+        return HttpInternals.channel(connection).isActive();
+    }
+}

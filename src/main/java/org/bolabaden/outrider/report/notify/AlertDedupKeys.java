@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HexFormat;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.files.Sha256;
+import org.bolabaden.outrider.support.observe.Event;
+
+/** Names a problem so that all nodes that see it use the same name. A fault in one node's own files or parts has that node in its name. */
+record AlertDedupKeys(String node) {
+    private static final int HASH_BYTES = 8;
+
+    String of(NoticeKey key, Notice notice) {
+        return hash(key, notice.alarm().map(this::place).orElseGet(() -> place(key, notice.event())));
+    }
+
+    /** Two one-off events are the same only if they report the same change. */
+    String ofNews(NoticeKey key, Notice notice) {
+        return hash(
+                "news",
+                of(key, notice),
+                notice.event().from().orElse(""),
+                notice.event().to().orElse(""));
+    }
+
+    /** Returns the name under which the peers report that this node is down. */
+    String ofOwnOutage() {
+        return hash(NoticeKey.ofNodeOutage(node), "");
+    }
+
+    /** The problems that one message reports of one cause are one incident. */
+    String ofIncident(NoticeKey key, Notice notice, Instant sent) {
+        return hash(node, sent.toString(), notice.alarm().map(Alarm::root).orElseGet(() -> of(key, notice)));
+    }
+
+    private String place(Alarm alarm) {
+        Cause cause = alarm.cause();
+        if (alarm.isOutage()
+                || !cause.about().equals(Cause.About.CONFIGURATION)
+                || !cause.down().isEmpty()) {
+            return "";
+        }
+        // The nodes share services.yaml, so the same mistake in it is one problem.
+        return cause.kind() == CauseKind.REGISTRY ? cause.why() : node;
+    }
+
+    private String place(NoticeKey key, Event event) {
+        if (key.isOf(NoticeKind.REGISTRY)) {
+            return event.reason().orElse(node);
+        }
+        return event.service().or(event::backend).isPresent() && !key.isOf(NoticeKind.RECEIVER) ? "" : node;
+    }
+
+    private static String hash(NoticeKey key, String place) {
+        return hash(key.kind(), key.service().orElse(""), key.backend().orElse(""), place);
+    }
+
+    private static String hash(String... parts) {
+        return HexFormat.of()
+                .formatHex(
+                        Sha256.digest().digest(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)),
+                        0,
+                        HASH_BYTES);
+    }
+}

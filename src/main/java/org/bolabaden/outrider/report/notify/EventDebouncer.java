@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.report.verdict.UpdateGrace;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Keeps from a receiver the events that open a problem, until that has outlasted the {@link AlertDelay}. One that ends sooner leaves no
+ * trace. Without a delay only the events of containers wait: for the {@link UpdateGrace}, or else as long as an alarm does. Not thread-safe.
+ */
+final class EventDebouncer {
+    private static final Set<String> OF_AN_UPDATE = Set.of(
+            "backend_down",
+            "backend_held",
+            "backend_released",
+            "backend_ejected",
+            "front_door_failed",
+            "site_failing",
+            "route_lost",
+            "route_contested");
+
+    private final Map<NoticeKey, Notice> waiting = new LinkedHashMap<>();
+    private UpdateGrace grace = UpdateGrace.NONE;
+
+    /** Returns true if the event, which opens a problem, has to wait. */
+    boolean holds(Event event, ReceiverRules rules, Instant at) {
+        boolean ofUpdate = rules.selection().events().isEmpty()
+                && OF_AN_UPDATE.contains(event.name())
+                && (isUpdating(event)
+                        || event.service().filter(grace.containers()::contains).isPresent());
+        if (!rules.delay().isSet() && !ofUpdate) {
+            return false;
+        }
+        waiting.merge(NoticeKey.of(event), Notice.open(event, at), (known, _) -> known.goesOn(event));
+        return true;
+    }
+
+    /** Drops what the event ends. */
+    void endBy(Event event) {
+        if (endsACopy(event)) {
+            drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
+        } else if (NoticeKey.role(event) == EventRole.FORGETS) {
+            drop(key -> key.service().equals(event.service()));
+        } else if (NoticeKey.role(event) == EventRole.CLOSES || NoticeKey.role(event) == EventRole.CLOSES_WITH_NEWS) {
+            waiting.remove(NoticeKey.of(event));
+        }
+    }
+
+    static boolean endsACopy(Event event) {
+        return event.name().equals("backend_absent");
+    }
+
+    void drop(Predicate<NoticeKey> ended) {
+        waiting.keySet().removeIf(ended);
+    }
+
+    /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
+    List<Notice> lasting(UpdateGrace present, AlertDelay delay, Instant now) {
+        grace = present;
+        List<Notice> due = waiting.values().stream()
+                .filter(notice ->
+                        !ready(notice, delay).isAfter(now) || notice.since().isAfter(now))
+                .toList();
+        due.forEach(notice -> waiting.remove(NoticeKey.of(notice.event())));
+        return due;
+    }
+
+    private Instant ready(Notice notice, AlertDelay delay) {
+        if (delay.isSet()) {
+            return notice.since().plus(delay.untilAlert());
+        }
+        return notice.since().plus(isUpdating(notice.event()) ? UpdateGrace.LONGEST : Alarm.PATIENCE);
+    }
+
+    private boolean isUpdating(Event event) {
+        return event.service().filter(grace.updating()::contains).isPresent();
+    }
+
+    /** Returns when each wait ends. */
+    Stream<Instant> ends(AlertDelay delay) {
+        return waiting.values().stream().map(notice -> ready(notice, delay));
+    }
+}

@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.mail.LoginOption;
+import io.vertx.ext.mail.MailClient;
+import io.vertx.ext.mail.MailConfig;
+import io.vertx.ext.mail.MailMessage;
+import io.vertx.ext.mail.MailResult;
+import io.vertx.ext.mail.SMTPException;
+import io.vertx.ext.mail.StartTLSOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.config.registry.settings.Receiver.Email;
+import org.bolabaden.outrider.report.notify.MailText;
+import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.names.HostResolver;
+import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.tls.HostnameVerification;
+import org.bolabaden.outrider.support.tls.SystemTrustManager;
+
+/** Sends one mail in a session of its own. */
+final class SmtpSender {
+    private final Vertx vertx;
+    private final HostResolver names;
+    private final Duration deadline;
+
+    SmtpSender(Vertx vertx, Duration deadline) {
+        this.vertx = vertx;
+        this.names = HostResolver.forClients(vertx);
+        this.deadline = deadline;
+    }
+
+    /**
+     * Sends the mail; the future fails if the server does not answer.
+     *
+     * @param node this node's name, for the SMTP greeting
+     * @throws IOException when the password cannot be read
+     */
+    Future<Outcome> send(Email how, Optional<Path> ca, MailText text, String node, SecretFiles secrets)
+            throws IOException {
+        MailConfig config = config(how, ca, node, secrets);
+        MailMessage mail = new MailMessage()
+                .setFrom(how.from())
+                .setTo(how.to())
+                .setSubject(text.subject())
+                .setText(text.body())
+                .addHeader("Auto-Submitted", "auto-generated");
+        return names.answering(vertx, how.server(), deadline)
+                .compose(address -> send(mail, config.setHostname(HostResolver.text(address))))
+                .<Outcome>map(sent -> new Outcome.Delivered(
+                        "accepted by " + how.server() + " for " + String.join(", ", sent.getRecipients())))
+                .recover(SmtpSender::refusal)
+                .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static Future<Outcome> refusal(Throwable failed) {
+        return failed instanceof SMTPException
+                ? Future.succeededFuture(Outcome.Failed.refused(HttpCaller.words(failed)))
+                : Future.failedFuture(failed);
+    }
+
+    /** Closes the SMTP client by the deadline, even if the server has not answered. */
+    private Future<MailResult> send(MailMessage mail, MailConfig config) {
+        MailClient client = MailClient.create(vertx, config);
+        return client.sendMail(mail)
+                .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS)
+                .onComplete(done -> client.close());
+    }
+
+    private static MailConfig config(Email how, Optional<Path> ca, String node, SecretFiles secrets)
+            throws IOException {
+        MailConfig config = new MailConfig()
+                .setPort(how.server().port())
+                .setOwnHostname(node)
+
+                // XOAUTH2 is left out, or the password would first be sent as its token, which spoils the login that
+                // follows.
+                .setAuthMethods("PLAIN LOGIN CRAM-MD5 CRAM-SHA1 CRAM-SHA256 DIGEST-MD5 NTLM")
+                .setKeepAlive(false)
+                .setMaxPoolSize(1)
+                .setLogin(how.login().isPresent() ? LoginOption.REQUIRED : LoginOption.DISABLED);
+        switch (how.tls()) {
+            case STARTTLS -> config.setStarttls(StartTLSOptions.REQUIRED);
+            case TLS -> config.setSsl(true).setStarttls(StartTLSOptions.DISABLED);
+            case NONE -> config.setStarttls(StartTLSOptions.DISABLED);
+        }
+        config.setHostnameVerificationAlgorithm("HTTPS")
+                .setSslEngineOptions(new HostnameVerification(how.server().host()));
+        if (how.login().isPresent()) {
+            Login login = how.login().get();
+            config.setUsername(login.user().orElseThrow()).setPassword(secrets.secret(login.passwordFile()));
+        }
+        config.setTrustOptions(SystemTrustManager.options(ca));
+        return config;
+    }
+}

@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.report.otlp;
+
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.metrics.InstrumentType;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.export.MetricExporter;
+import java.util.Collection;
+
+/** Exports metrics over OTLP, and reports when that fails. */
+record MonitoredMetricExporter(MetricExporter to, DeliveryEvents outage) implements MetricExporter {
+    @Override
+    public AggregationTemporality getAggregationTemporality(InstrumentType type) {
+        return to.getAggregationTemporality(type);
+    }
+
+    @Override
+    public CompletableResultCode export(Collection<MetricData> metrics) {
+        return outage.watch(to.export(metrics));
+    }
+
+    @Override
+    public CompletableResultCode flush() {
+        return to.flush();
+    }
+
+    @Override
+    public CompletableResultCode shutdown() {
+        return to.shutdown();
+    }
+}

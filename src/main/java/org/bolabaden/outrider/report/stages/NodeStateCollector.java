@@ -1,0 +1,217 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.fleet.peers.Peers;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.fleet.watch.CopyCondition;
+import org.bolabaden.outrider.health.budget.EdgeBudgets;
+import org.bolabaden.outrider.health.budget.EdgeLatency;
+import org.bolabaden.outrider.health.sentinel.DataLoss;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.report.verdict.CheckFault;
+import org.bolabaden.outrider.report.verdict.CheckFaults;
+import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
+import org.bolabaden.outrider.report.verdict.NodeState;
+import org.bolabaden.outrider.report.verdict.StartingCopies;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
+final class NodeStateCollector {
+
+    private final Stages stages;
+    private final Instant now = Instant.now();
+    private final Plan plan;
+    private final Map<BackendId, BackendHealth> health;
+    private final Map<String, String> deadProxies;
+    private final EventSilences planned;
+    private final NodeName self;
+
+    NodeStateCollector(Stages stages) {
+        this.stages = stages;
+        plan = stages.plan();
+        health = stages.health().snapshot();
+        deadProxies = stages.deadProxies();
+        planned = EventSilences.planned(stages.services(), stages.drains().inForce(), now);
+        self = stages.services().nameOf(stages.settings().node());
+    }
+
+    /** Tests switch the finders off, to show that the evidence alone keeps a failing name from being called well. */
+    static boolean usesFinders() {
+        return !"off".equals(System.getProperty("outrider.finders"));
+    }
+
+    NodeState read() {
+        List<Cause> failures = new ArrayList<>(ConfigurationCauses.of(stages, now));
+        stages.primaries().dataLosses().forEach(loss -> failures.add(cause(loss)));
+        List<Cause> found = new ArrayList<>(starting());
+        stages.noted().causes(now).forEach(cause -> (cause.kind().isMeasured() ? failures : found).add(cause));
+        if (deadProxies.containsKey(VerdictInput.TRAEFIK)) {
+            // A dead Traefik is one cause, although its metrics are silent too.
+            failures.removeIf(
+                    cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
+        }
+        NameFaults names = new NameFaults(stages, plan, health, planned);
+        LocalProxyEvidence edge = new LocalProxyEvidence(
+                stages.frontDoor().ways().stream()
+                        .map(new AuthAdvice(stages.discovery())::addedTo)
+                        .toList(),
+                names.seen(),
+                names.failedAtOwners(),
+                stages.frontDoor().routed(),
+                stages.edgeCertificates().described(),
+                stages.discovery().view().status().hops(),
+                stages.discovery().view().labelledServices());
+        return new NodeState(
+                now,
+                plan,
+                health,
+                stages.proxies(),
+                planned,
+                nodes(),
+                stages.health().isolation(),
+                downSince(),
+                List.copyOf(failures),
+                edge,
+                usesFinders() ? new Findings(List.copyOf(found), names.found(), checkFaults()) : Findings.NONE);
+    }
+
+    /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
+    private List<Cause> starting() {
+        return Stream.concat(
+                        stages.services().backends().stream()
+                                .filter(backend -> stages.containers()
+                                        .condition(backend.id())
+                                        .equals(Optional.of(CopyCondition.STARTING)))
+                                .map(backend -> StartingCopies.note(backend.id().service(), backend.node(), now)),
+                        PlannedRouting.of(plan).gone().all().stream()
+                                .filter(gone -> gone.missing().isStarting()
+                                        && !PlannedRouting.of(plan)
+                                                .gone()
+                                                .dead()
+                                                .contains(gone.node()))
+                                .map(gone -> StartingCopies.note(gone.service(), gone.node(), now)))
+                .distinct()
+                .toList();
+    }
+
+    private Map<BackendId, Instant> downSince() {
+        Map<BackendId, Instant> since = new HashMap<>();
+        health.forEach((backend, known) -> {
+            if (known.verdict().status() == BackendVerdict.Status.DOWN) {
+                since.put(backend, stages.history().since(backend, known.verdict()));
+            }
+        });
+        return since;
+    }
+
+    private Map<BackendId, CheckFault> checkFaults() {
+        Map<BackendId, CheckFault> faults = new HashMap<>();
+        for (Backend backend : stages.services().backends()) {
+            Optional.ofNullable(health.get(backend.id()))
+                    .flatMap(known -> known.verdict().evidence().lastFailure())
+                    .flatMap(why -> CheckFaults.of(
+                                    why, stages.services().nodes().containsKey(backend.node()))
+                            .or(() -> budgets().at(backend.address()).flatMap(edge -> CheckFaults.ofEdge(why, edge))))
+                    .ifPresent(fault -> faults.put(backend.id(), fault));
+        }
+        return faults;
+    }
+
+    private static Cause cause(DataLoss loss) {
+        return Cause.ofService(
+                CauseKind.DATA_LOSS,
+                loss.service().value(),
+                loss.service() + " lost data in a restart",
+                loss.reason(),
+                "Check that server's volume and its 'appendonly' setting, and restore a backup.",
+                loss.at());
+    }
+
+    private List<VerdictInput.OfNode> nodes() {
+        Set<NodeName> names = new LinkedHashSet<>(List.of(self));
+        names.addAll(stages.services().nodes().keySet());
+        stages.services().backends().forEach(backend -> names.add(backend.node()));
+        stages.peers().fleet().members().forEach(peer -> names.add(peer.node()));
+        return names.stream().map(this::node).toList();
+    }
+
+    private VerdictInput.OfNode node(NodeName name) {
+        boolean away = planned.reason(name).isPresent();
+        boolean slow = budgets().of(name).speed() == EdgeLatency.SLOW;
+        String dns = away || stages.health().isolation().isPresent() ? "" : new DnsAdvice(stages, self).of(name);
+        if (name.equals(self)) {
+            return new VerdictInput.OfNode(
+                    name.value(),
+                    VerdictInput.Contact.ANSWERS,
+                    now,
+                    "",
+                    deadProxies,
+                    away,
+                    Optional.empty(),
+                    slow,
+                    dns);
+        }
+        // The peers refuse a removed node, which says nothing about them.
+        Peers fleet = stages.peers().membership().isRemoved()
+                ? Peers.NONE
+                : stages.peers().fleet();
+        return fleet.of(name)
+                .map(peer -> new VerdictInput.OfNode(
+                        name.value(),
+                        contact(peer),
+                        peer.since(),
+                        peer.fault().orElse(""),
+                        peer.up() ? peer.view().map(NodeReport::deadProxies).orElse(Map.of()) : Map.of(),
+                        away,
+                        link(peer),
+                        slow,
+                        dns))
+                .orElseGet(() ->
+                        new VerdictInput.OfNode(name.value(), VerdictInput.Contact.NONE, now, "", Map.of(), away));
+    }
+
+    /**
+     * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
+     * itself silent rests on an old report, and is ignored.
+     */
+    private Optional<VerdictInput.MissingLink> link(Peer peer) {
+        return stages.discovery()
+                .view()
+                .detour(peer.node())
+                .filter(via -> stages.peers().fleet().of(via).filter(Peer::up).isPresent())
+                .map(via -> new VerdictInput.MissingLink(via.value(), true))
+                .or(() -> peer.heardOnlyBy().map(via -> new VerdictInput.MissingLink(via.value(), false)));
+    }
+
+    private static VerdictInput.Contact contact(Peer peer) {
+        if (peer.contact() == Peer.Contact.DOWN) {
+            return VerdictInput.Contact.SILENT;
+        }
+        return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
+                ? VerdictInput.Contact.ANSWERS
+                : VerdictInput.Contact.DOUBTFUL;
+    }
+
+    private EdgeBudgets budgets() {
+        return stages.discovery().links().edges().budgets();
+    }
+}

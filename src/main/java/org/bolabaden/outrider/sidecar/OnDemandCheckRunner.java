@@ -1,0 +1,38 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
+import org.bolabaden.outrider.health.verdicts.OnDemandChecks;
+import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
+
+/** Makes extra checks on the probe engine. A discovered container gets none: its own request is patient already, and has a budget. */
+record OnDemandCheckRunner(Supplier<ProbeEngine> engine, HealthCheckCounter counts) implements OnDemandChecks {
+    @Override
+    public boolean soon(Backend backend) {
+        boolean written = isWritten(backend);
+        if (written) {
+            engine.get().probeSoon(backend.id());
+        }
+        return written;
+    }
+
+    @Override
+    public CompletionStage<Boolean> passesWithin(Backend backend, Duration patience) {
+        if (!isWritten(backend) || backend.check() instanceof Check.Exec) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return engine.get().probePatiently(backend, patience).thenApply(result -> {
+            counts.sent(backend, result);
+            return result.passed();
+        });
+    }
+
+    private static boolean isWritten(Backend backend) {
+        return backend.check().schedule().patience().isEmpty();
+    }
+}

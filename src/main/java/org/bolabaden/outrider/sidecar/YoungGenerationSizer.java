@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.sidecar;
+
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Stage;
+import org.bolabaden.outrider.support.process.NativeImageDetector;
+import org.graalvm.nativeimage.RuntimeOptions;
+
+/**
+ * Sizes the native executable's young generation for the registry, once the start and its garbage are over. The young
+ * generation is fully resident, so a small registry gets 1 % of the heap. But each collection of it scans all old
+ * objects, which with 5,000 services took half of all time.
+ *
+ * <p>It is set as a share, since the size cannot be changed after the start. An {@code -Xmn} overrides it.
+ */
+final class YoungGenerationSizer implements Stage {
+    private static final long MIN_BYTES = 3 << 20;
+    private static final long BYTES_PER_SERVICE = 18 << 10;
+    private static final int MAX_PERCENT = 12;
+
+    @Override
+    public void configure(Configuration running) {
+        if (NativeImageDetector.IS_NATIVE) {
+            RuntimeOptions.set(
+                    "MaximumYoungGenerationSizePercent",
+                    percent(
+                            running.registry().services().size(),
+                            Runtime.getRuntime().maxMemory()));
+        }
+    }
+
+    private static int percent(int services, long heapBytes) {
+        long wanted = Math.max(MIN_BYTES, services * BYTES_PER_SERVICE);
+        return Math.clamp(Math.ceilDiv(100 * wanted, heapBytes), 1, MAX_PERCENT);
+    }
+}

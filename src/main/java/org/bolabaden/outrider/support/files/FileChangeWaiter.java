@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.support.files;
+
+import java.io.IOException;
+import java.nio.file.ClosedWatchServiceException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * Waits for the kernel's word (inotify) that one of some paths has changed. That word is a hint: it does not come for a link further
+ * up that is swapped, for a single file that is mounted into a container, or on a network's file system. So the caller also looks for
+ * itself. One thread waits, and any may close.
+ */
+public final class FileChangeWaiter implements AutoCloseable {
+    private final WatchService service;
+
+    // The names of interest in each directory; none stands for all.
+    private Map<WatchKey, Set<Path>> names = Map.of();
+
+    private FileChangeWaiter(WatchService service) {
+        this.service = service;
+    }
+
+    /** Empty if the kernel has no instance of inotify left for this user. */
+    public static Optional<FileChangeWaiter> open() {
+        try {
+            return Optional.of(new FileChangeWaiter(FileSystems.getDefault().newWatchService()));
+        } catch (IOException exhausted) {
+            return Optional.empty();
+        }
+    }
+
+    /** Listens from now on for these files, which may be missing, and for the entries of these directories. */
+    public void follow(Set<Path> paths) {
+        Map<WatchKey, Set<Path>> next = new HashMap<>();
+        Set<WatchKey> whole = new HashSet<>();
+        for (Path path : paths) {
+            Path real = real(path);
+            if (Files.isDirectory(real)) {
+                register(real).ifPresent(whole::add);
+            } else {
+                register(real.resolveSibling(""))
+                        .ifPresent(key ->
+                                next.computeIfAbsent(key, _ -> new HashSet<>()).add(real.getFileName()));
+            }
+        }
+        whole.forEach(key -> next.put(key, Set.of()));
+        names.keySet().stream().filter(key -> !next.containsKey(key)).forEach(WatchKey::cancel);
+        names = next;
+    }
+
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException missing) {
+            return path.toAbsolutePath();
+        }
+    }
+
+    private Optional<WatchKey> register(Path directory) {
+        try {
+            return Optional.of(directory.register(
+                    service,
+                    StandardWatchEventKinds.ENTRY_CREATE,
+                    StandardWatchEventKinds.ENTRY_DELETE,
+                    StandardWatchEventKinds.ENTRY_MODIFY));
+        } catch (IOException | ClosedWatchServiceException noHints) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns when one of the paths may have changed, when the time is over, or when this object is closed. */
+    public void await(Duration longest) throws InterruptedException {
+        Deadline end = Deadline.after(longest);
+        try {
+            WatchKey key;
+            do {
+                key = service.poll(end.remaining().toNanos(), TimeUnit.NANOSECONDS);
+            } while (key != null && !isOfInterest(key) && !end.hasPassed());
+        } catch (ClosedWatchServiceException closed) {
+            // The caller is stopping.
+        }
+    }
+
+    private boolean isOfInterest(WatchKey key) {
+        Set<Path> wanted = names.getOrDefault(key, Set.of());
+        List<WatchEvent<?>> events = key.pollEvents();
+        key.reset();
+        return wanted.isEmpty()
+                || events.stream().anyMatch(event -> !(event.context() instanceof Path name) || wanted.contains(name));
+    }
+
+    @Override
+    public void close() {
+        try {
+            service.close();
+        } catch (IOException alreadyGone) {
+            // Nothing is left to release.
+        }
+    }
+}

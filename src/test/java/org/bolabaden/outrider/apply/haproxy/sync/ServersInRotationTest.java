@@ -1,0 +1,179 @@
+package org.bolabaden.outrider.apply.haproxy.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy.eventually;
+
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bolabaden.outrider.apply.haproxy.HaproxyProcess;
+import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.apply.haproxy.Plans;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
+import org.bolabaden.outrider.apply.haproxy.desired.ServerMatcher;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
+import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.plan.EffectiveBackends;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a visitor gets, as HAProxy tells it. */
+@Tag("slow")
+class ServersInRotationTest {
+    private static final Plan TWO =
+            Plans.service("site").ready("a", 1).ready("b", 2).plan();
+
+    private HaproxyProcess haproxy;
+
+    @AfterEach
+    void stop() {
+        if (haproxy != null) {
+            haproxy.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whomItsOwnCheckHoldsDownIsOutWithWhatThatCheckSaid(HaproxyVersion version) {
+        run(version, "server a:1 127.0.0.1:1 check inter 50ms fall 1", "server b:2 127.0.0.1:2");
+
+        eventually(() -> assertThat(serving(TWO)).containsExactly("b:2"));
+        eventually(() -> assertThat(out(TWO, 0))
+                .hasValueSatisfying(out -> assertThat(out)
+                        .returns("haproxy", EffectiveBackends.Out::by)
+                        .returns("down", EffectiveBackends.Out::state)
+                        .extracting(EffectiveBackends.Out::reason)
+                        .asString()
+                        .startsWith("HAProxy itself has taken site/a:1 out, its check says: L4CON")));
+        assertThat(out(TWO, 1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whomAnOperatorTookOutIsOutAndTheLastOneTakesTheServiceWithIt(HaproxyVersion version) {
+        run(version, "server a:1 127.0.0.1:1", "server b:2 127.0.0.1:2");
+        assertThat(serving(TWO)).containsExactly("a:1", "b:2");
+
+        haproxy.byHand("set server site/a:1 state maint");
+        haproxy.byHand("set server site/b:2 state drain");
+
+        assertThat(serving(TWO)).isEmpty();
+        assertThat(out(TWO, 0).orElseThrow().state()).isEqualTo("maint");
+        assertThat(out(TWO, 1).orElseThrow().state()).isEqualTo("drain");
+        Plan wanted = Plans.service("site").maint("a", 1).drain("b", 2).plan();
+        assertThat(out(wanted, 0)).as("the plan has it so").isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void backupsServeWhenNobodyElseIsLeft(HaproxyVersion version) {
+        String[] servers = {
+            "server x:9 127.0.0.1:9", "server a:1 127.0.0.1:1 backup", "server b:2 127.0.0.1:2 backup weight 100"
+        };
+        run(version, servers);
+        assertThat(serving(TWO)).as("an operator's own server serves").isEmpty();
+
+        haproxy.byHand("set server site/x:9 state maint");
+
+        assertThat(serving(TWO)).as("the first alone").containsExactly("a:1");
+        haproxy.close();
+        run(version, "option allbackups", servers[1], servers[2]);
+        assertThat(serving(TWO)).containsExactly("a:1", "b:2");
+    }
+
+    @Test
+    void whoAsksForNoNewSessionsGetsNone() throws Exception {
+        AtomicInteger status = new AtomicInteger(200);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status.get(), -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            run(
+                    HaproxyVersion.V2_6,
+                    "mode http",
+                    "option httpchk",
+                    "http-check disable-on-404",
+                    "timeout check 5s",
+                    "server a:1 127.0.0.1:%d check inter 50ms"
+                            .formatted(server.getAddress().getPort()),
+                    "server b:2 127.0.0.1:2");
+            eventually(() -> assertThat(haproxy.read().serverStats().get(new ServerRef("site", "a:1")))
+                    .returns("L7OK", ProxyStats::checkStatus));
+
+            status.set(404);
+
+            eventually(() -> assertThat(serving(TWO)).containsExactly("b:2"));
+            assertThat(out(TWO, 0).orElseThrow()).returns("stopping", EffectiveBackends.Out::state);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void aProxyThatDoesNotAnswerServesNobody() {
+        ServicePlan site = TWO.services().values().iterator().next();
+
+        EffectiveBackends.Served gone = new ServersInRotation(Optional.empty(), ServerMapping.NONE, true).served(site);
+
+        assertThat(site.servers())
+                .noneMatch(gone::serving)
+                .allSatisfy(server -> assertThat(gone.out(server))
+                        .hasValueSatisfying(out -> assertThat(out.state()).isEqualTo("unreachable")));
+    }
+
+    @Test
+    void whatAnotherProxyMayServeIsAsPlanned() {
+        run(HaproxyVersion.V2_6, "server a:1 127.0.0.1:1");
+        ServicePlan other = Plans.service("www.example.org")
+                .http()
+                .ready("c", 3)
+                .plan()
+                .services()
+                .values()
+                .iterator()
+                .next();
+
+        assertThat(view(TWO).served(other)).isEqualTo(EffectiveBackends.Served.AS_PLANNED);
+    }
+
+    private void run(HaproxyVersion version, String... lines) {
+        haproxy = HaproxyProcess.of(version).asRendered().backend("site", lines).start();
+    }
+
+    private EffectiveBackends view(Plan plan) {
+        ActualState now = haproxy.read();
+        List<Service> services =
+                plan.services().values().stream().map(ServicePlan::service).toList();
+        return new ServersInRotation(
+                Optional.of(now), ServerMatcher.bind(services, ServerMatcher::literal, now, ServerMapping.NONE), true);
+    }
+
+    private List<String> serving(Plan plan) {
+        ServicePlan site = plan.services().values().iterator().next();
+        EffectiveBackends.Served served = view(plan).served(site);
+        return site.servers().stream()
+                .filter(served::serving)
+                .map(server -> server.backend().id().serverName())
+                .toList();
+    }
+
+    private Optional<EffectiveBackends.Out> out(Plan plan, int server) {
+        ServicePlan site = plan.services().values().iterator().next();
+        ServerPlan one = site.servers().get(server);
+        return view(plan).served(site).out(one);
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.HERE;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.NOW;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.OTHER;
+import static org.bolabaden.outrider.fleet.discovery.offers.Offers.at;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.Offers;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
+import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code outrider explain HOST/PATH} names, among labels of two nodes and services of services.yaml. */
+class RequestRouterMatcherTest {
+    private static final String SHOP = "shop.example.org";
+    private static final String WHOLE = "Host(`" + SHOP + "`)";
+    private static final Map<NodeName, NodeOffers> OFFERS = Map.of(
+            HERE,
+            at(
+                    "10.8.0.1",
+                    Offers.route(SHOP, WHOLE, "pages", 80, NOW, 10),
+                    Offers.route(SHOP, WHOLE + " && PathPrefix(`/api/old`)", "old", 80, NOW, 11)),
+            OTHER,
+            Offers.keeping(
+                    at(
+                            "10.8.0.2",
+                            Offers.route(SHOP, WHOLE + " && PathPrefix(`/api`)", "api", 80, NOW, 12),
+                            Offers.route(
+                                    SHOP, WHOLE + " && PathPrefix(`/raw`) && Query(`v`, `1`)", "raw", 80, NOW, 20)),
+                    SHOP,
+                    WHOLE + " && PathPrefix(`/dashboard`)",
+                    30));
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            shop.example.org/,                   shop.example.org
+            https://SHOP.example.org:443/api/x,  shop.example.org_api
+            shop.example.org/api/old,            shop.example.org_api
+            shop.example.org/raw?v=1,            shop.example.org_raw
+            shop.example.org/raw,                shop.example.org
+            shop.example.org/admin/users,        shop-admin
+            blog.example.org/,                   wildcard.example.org
+            shop.example.org/dashboard,          is refused here: Host(`shop.example.org`) && PathPrefix(`/dashboard`) is local only
+            shop.example.com/,                   nothing
+            """)
+    void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
+            throws Exception {
+        Optional<RequestDestination> taker =
+                new RequestRouterMatcher(state(directory, OFFERS), List.of(), ExplainedRequest.of(asked)).taker();
+
+        switch (taker.orElse(new RequestDestination.OtherRouter("nothing"))) {
+            case RequestDestination.OfService service ->
+                assertThat(service.name()).hasToString(named);
+            case RequestDestination.OtherRouter router ->
+                assertThat(router.told()).startsWith(named);
+        }
+    }
+
+    @Test
+    void aLabelOfANodeThatRedirectsPlainHttpIsNamedByItsService(@TempDir Path directory) throws Exception {
+        NodeOffers redirecting = new NodeOffers(
+                URI.create("https://10.8.0.1:443"),
+                Optional.of(URI.create("http://10.8.0.1")),
+                new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
+                List.of(Offers.route(SHOP)
+                        .with(EdgeScheme.HTTP, new OfferedVariant(24, 24, "", HeaderHopRequirements.NONE))),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        DiscoveredState state = state(directory, Map.of(HERE, redirecting));
+
+        assertThat(new RequestRouterMatcher(state, List.of(), ExplainedRequest.of(SHOP + "/")).taker())
+                .hasValue(new RequestDestination.OfService(new ServiceName(SHOP)));
+    }
+
+    private static DiscoveredState state(Path directory, Map<NodeName, NodeOffers> offers) throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
+        Files.writeString(directory.resolve("services.yaml"), """
+                version: 1
+                nodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}
+                http:
+                  shop-admin: {hosts: [shop.example.org], paths: [/admin], backends: ["node1:8081"]}
+                  "*.example.org": {backends: ["node2:8082"]}
+                """);
+        ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
+        NodeSettings settings = files.settings();
+        return SharedServicesFixture.state(
+                new Configuration(settings, files.registry(settings), NOW),
+                new SharedServices.Input(offers, Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE));
+    }
+}

@@ -1,0 +1,65 @@
+package org.bolabaden.outrider.fleet.discovery.offers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.ADMIN;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.WHOLE;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.kept;
+import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture.label;
+
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which offers of another node may go into this node's proxy files. */
+class OfferValidatorTest {
+    private static final OfferedRoute PAGES = label("pages", WHOLE, 10);
+
+    @Test
+    void anAddressListMustHoldAddressesAlone() {
+        assertThat(OfferValidator.canBe(Offers.allowing(PAGES, "10.8.0.0/24", "2001:db8::/32")))
+                .isTrue();
+        assertThat(OfferValidator.canBe(Offers.allowing(PAGES, "10.8.0.0/24", "office")))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two\nlines", "a\ttab", "caf\u00e9"})
+    void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
+        assertThat(OfferValidator.canBe(label(name, WHOLE, 10))).isFalse();
+        assertThat(OfferValidator.canBe(
+                        PAGES.with(EdgeScheme.HTTPS, new OfferedVariant(10, 10, name, HeaderHopRequirements.NONE))))
+                .isFalse();
+    }
+
+    @Test
+    void everyPriorityThatANodeReportsIsAcceptedAndNoneThatCouldOverflow() {
+        assertThat(OfferValidator.canBe(Offers.ranking(PAGES, Integer.MIN_VALUE / 2)))
+                .isTrue();
+        assertThat(OfferValidator.canBe(Offers.ranking(PAGES, Integer.MAX_VALUE / 2)))
+                .isTrue();
+        assertThat(OfferValidator.canBe(Offers.ranking(PAGES, Integer.MIN_VALUE)))
+                .isFalse();
+        assertThat(OfferValidator.canBe(Offers.ranking(PAGES, Integer.MAX_VALUE)))
+                .isFalse();
+    }
+
+    @Test
+    void aRouterAtHomeHasNoRuleOrOneForItsHostAlone() {
+        assertThat(OfferValidator.canBe(kept("", 10))).isTrue();
+        assertThat(OfferValidator.canBe(kept(ADMIN, 10))).isTrue();
+        assertThat(OfferValidator.canBe(kept("Host(`blog.example.org`)", 10))).isFalse();
+        assertThat(OfferValidator.canBe(kept(WHOLE + " || PathPrefix(`/`)", 10)))
+                .isFalse();
+    }
+
+    @Test
+    void aRouterAtHomeNeedsAValidHostAndPriority() {
+        assertThat(OfferValidator.canBe(new HomeRouter(new ClaimedHost("no host"), 10, "", Set.of(EdgeScheme.HTTPS))))
+                .isFalse();
+        assertThat(OfferValidator.canBe(kept(ADMIN, Integer.MAX_VALUE))).isFalse();
+    }
+}

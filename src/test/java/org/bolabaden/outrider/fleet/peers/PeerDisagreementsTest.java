@@ -1,0 +1,232 @@
+package org.bolabaden.outrider.fleet.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.TestBackends;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.health.drain.LocalDrains;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.support.observe.Event;
+import org.junit.jupiter.api.Test;
+
+class PeerDisagreementsTest {
+    private static final NodeName ONE = new NodeName("node1");
+    private static final NodeName TWO = new NodeName("node2");
+    private static final Backend SITE = TestBackends.peer("site", "node3", 80);
+    private static final Backend SHOP = TestBackends.peer("shop", "node3", 81);
+    private static final Map<BackendId, BackendVerdict.Status> ALL_UP = Map.of();
+    private static final Map<BackendId, BackendVerdict.Status> BOTH_DOWN =
+            Map.of(SITE.id(), BackendVerdict.Status.DOWN, SHOP.id(), BackendVerdict.Status.DOWN);
+
+    private final List<Event> events = new ArrayList<>();
+    private PeerDisagreements discord = PeerDisagreements.NONE;
+    private Instant now = Instant.parse("2026-11-28T10:00:00Z");
+
+    private static NodeReport view(
+            NodeName node, String registry, boolean isolated, Map<BackendId, BackendVerdict.Status> notUp) {
+        return new NodeReport(
+                node,
+                "1",
+                registry,
+                Instant.EPOCH,
+                isolated ? Optional.of("nobody answers") : Optional.empty(),
+                2,
+                notUp,
+                LocalDrains.NONE,
+                Map.of(),
+                Map.of());
+    }
+
+    private static NodeReport one(Map<BackendId, BackendVerdict.Status> notUp) {
+        return view(ONE, "abc", false, notUp);
+    }
+
+    private static NodeReport two(Map<BackendId, BackendVerdict.Status> notUp) {
+        return view(TWO, "abc", false, notUp);
+    }
+
+    private void look(NodeReport own, NodeReport peer, Duration later) {
+        now = now.plus(later);
+        Peers fleet = Peers.NONE
+                .following(Map.of(TWO, URI.create("http://node2:9180")), Map.of(), false, now)
+                .answered(TWO, Optional.of(peer), now);
+        PeerDisagreements.Step step = discord.look(own, List.of(SITE, SHOP), fleet, CheckAssignment.ALL, now);
+        discord = step.next();
+        events.addAll(step.events());
+    }
+
+    private List<String> told() {
+        return events.stream().map(Event::name).toList();
+    }
+
+    @Test
+    void whatOneSeesDownAndTheOtherUpForTenSecondsIsToldOnceAndSoIsItsEnd() {
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(9));
+        assertThat(told()).isEmpty();
+
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(1));
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(60));
+        assertThat(told()).containsExactly("peers_disagree");
+        assertThat(events.getFirst().reason().orElseThrow())
+                .contains(
+                        "node2 sees backends on node3 as down, but this node sees them as up: shop/node3:81, site/node3:80");
+
+        look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(2));
+        assertThat(told()).containsExactly("peers_disagree", "peers_agree");
+    }
+
+    @Test
+    void theOtherWayRoundTooAndOneBackendMoreIsNoNews() {
+        Map<BackendId, BackendVerdict.Status> siteDown = Map.of(SITE.id(), BackendVerdict.Status.DOWN);
+        look(one(siteDown), two(ALL_UP), Duration.ZERO);
+        look(one(BOTH_DOWN), two(ALL_UP), Duration.ofSeconds(10));
+        look(one(siteDown), two(ALL_UP), Duration.ofSeconds(10));
+
+        assertThat(told()).containsExactly("peers_disagree");
+        assertThat(events.getFirst().reason().orElseThrow()).contains("node2 sees backends on node3 as up");
+    }
+
+    @Test
+    void whatIsNotJudgedYetOrHeldIsNoDifference() {
+        look(
+                one(ALL_UP),
+                two(Map.of(SITE.id(), BackendVerdict.Status.UNVERIFIED, SHOP.id(), BackendVerdict.Status.HELD)),
+                Duration.ZERO);
+
+        assertThat(discord.open()).isEmpty();
+    }
+
+    @Test
+    void whoIsCutOffSeesEverythingDownAndIsNotArguedWith() {
+        look(one(ALL_UP), view(TWO, "abc", true, BOTH_DOWN), Duration.ZERO);
+        assertThat(discord.open()).isEmpty();
+
+        look(view(ONE, "abc", true, BOTH_DOWN), two(ALL_UP), Duration.ZERO);
+
+        assertThat(discord.open()).isEmpty();
+    }
+
+    @Test
+    void anotherRegistryIsToldWhenItLastsAndVerdictsAreNotComparedThen() {
+        NodeReport other = view(TWO, "def", false, BOTH_DOWN);
+        look(one(ALL_UP), other, Duration.ZERO);
+        look(one(ALL_UP), other, Duration.ofSeconds(89));
+        assertThat(told()).isEmpty();
+
+        look(one(ALL_UP), other, Duration.ofSeconds(1));
+        look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(1));
+
+        assertThat(told()).containsExactly("registry_skew", "registry_in_step");
+        assertThat(events.getFirst().reason().orElseThrow()).contains("abc", "node2 version def");
+    }
+
+    @Test
+    void ofManyBackendsTheFirstFiveAreNamed() {
+        List<Backend> many = IntStream.range(0, 7)
+                .mapToObj(i -> TestBackends.peer("s" + i, "node3", 80))
+                .toList();
+        Map<BackendId, BackendVerdict.Status> down =
+                many.stream().collect(Collectors.toMap(Backend::id, backend -> BackendVerdict.Status.DOWN));
+
+        assertThat(words(many, down, CheckAssignment.ALL))
+                .containsExactly("s0/node3:80, s1/node3:80, s2/node3:80, s3/node3:80, s4/node3:80 and 2 more");
+        assertThat(words(many.subList(0, 5), down, CheckAssignment.ALL))
+                .containsExactly("s0/node3:80, s1/node3:80, s2/node3:80, s3/node3:80, s4/node3:80");
+    }
+
+    private List<String> words(
+            List<Backend> backends, Map<BackendId, BackendVerdict.Status> down, CheckAssignment duties) {
+        return PeerDisagreements.NONE
+                .look(one(ALL_UP), backends, fleet(two(down)), duties, now)
+                .next()
+                .open()
+                .values()
+                .stream()
+                .map(PeerDisagreements.Since::words)
+                .toList();
+    }
+
+    private Peers fleet(NodeReport peer) {
+        return Peers.NONE
+                .following(Map.of(TWO, URI.create("http://node2:9180")), Map.of(), false, now)
+                .answered(TWO, Optional.of(peer), now);
+    }
+
+    @Test
+    void ofAPeerThatDoesNotObserveABackendNothingIsBelieved() {
+        Set<NodeName> others =
+                IntStream.range(2, 12).mapToObj(i -> new NodeName("node" + i)).collect(Collectors.toSet());
+        List<Backend> many = IntStream.range(0, 40)
+                .mapToObj(i -> TestBackends.peer("s" + i, "node99", 80))
+                .toList();
+        CheckAssignment duties = CheckAssignment.of(ONE, others, many, 3);
+        Backend observed = many.stream()
+                .filter(backend -> duties.observes(TWO, backend.id()))
+                .findFirst()
+                .orElseThrow();
+        Backend other = many.stream()
+                .filter(backend -> !duties.observes(TWO, backend.id()))
+                .findFirst()
+                .orElseThrow();
+        Map<BackendId, BackendVerdict.Status> down =
+                Map.of(observed.id(), BackendVerdict.Status.DOWN, other.id(), BackendVerdict.Status.DOWN);
+
+        assertThat(words(many, down, duties)).containsExactly(observed.id().toString());
+    }
+
+    @Test
+    void aPeerThatDoesNotAnswerDiffersInNothingAndTheEndSaysHowLongItLasted() {
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ofSeconds(10));
+        now = now.plusSeconds(20);
+        Peers silent = fleet(two(BOTH_DOWN));
+        for (int i = 0; i < 3; i++) {
+            silent = silent.failed(TWO, "no answer", now);
+        }
+        PeerDisagreements.Step step = discord.look(one(ALL_UP), List.of(SITE, SHOP), silent, CheckAssignment.ALL, now);
+
+        assertThat(step.next().open()).isEmpty();
+        assertThat(step.events()).singleElement().satisfies(event -> {
+            assertThat(event.name()).isEqualTo("peers_agree");
+            assertThat(event.reason().orElseThrow()).startsWith("node2 and this node see the backends on node3 alike");
+            assertThat(event.duration()).contains(Duration.ofSeconds(30));
+        });
+    }
+
+    @Test
+    void whatWasNeverToldEndsWithoutAWord() {
+        look(one(ALL_UP), two(BOTH_DOWN), Duration.ZERO);
+        look(one(ALL_UP), two(ALL_UP), Duration.ofSeconds(60));
+
+        assertThat(told()).isEmpty();
+    }
+
+    @Test
+    void whatBothSeeDownIsNoDifference() {
+        look(one(BOTH_DOWN), two(BOTH_DOWN), Duration.ZERO);
+
+        assertThat(discord.open()).isEmpty();
+    }
+
+    @Test
+    void topicsAreInTheOrderOfTheirWords() {
+        PeerDisagreements.Topic one = new PeerDisagreements.Registries(ONE);
+        PeerDisagreements.Topic two = new PeerDisagreements.Registries(TWO);
+
+        assertThat(one).isLessThan(two);
+        assertThat(one).isEqualByComparingTo(new PeerDisagreements.Registries(ONE));
+    }
+}

@@ -1,0 +1,195 @@
+package org.bolabaden.outrider.health.sentinel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.bolabaden.outrider.support.observe.GuardsOrWrites;
+import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Planned moves of a real primary, while a client that knows of no failover writes to it. */
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
+@GuardsOrWrites
+class PrimarySwitchoverTest {
+    private static final String UNSAFE = "primary_move_unsafe";
+
+    @TempDir
+    Path directory;
+
+    /** Counts up at one server until it is refused or cut. */
+    private static final class Writer implements AutoCloseable {
+        private final AtomicLong acknowledged = new AtomicLong();
+        private final RespClient client;
+        private final Thread thread;
+
+        Writer(RedisProcess server) {
+            client = server.connect();
+            thread = Thread.ofPlatform().start(this::write);
+            await().atMost(FollowingStage.PATIENCE).until(() -> acknowledged.get() > 0);
+        }
+
+        private void write() {
+            try {
+                client.patience(FollowingStage.PATIENCE);
+                while (true) {
+                    acknowledged.set((Long) client.ask("INCR", "count"));
+                    Thread.sleep(1);
+                }
+            } catch (IOException | InterruptedException ended) {
+                // The last number stands.
+            }
+        }
+
+        String last() {
+            await().atMost(FollowingStage.PATIENCE).until(() -> !thread.isAlive());
+            return Long.toString(acknowledged.get());
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+
+    private static Optional<String> move(FollowingStage following, RedisProcess old, boolean forced)
+            throws InterruptedException {
+        following.awaitOffered(old);
+        return following.stage().move(FollowingStage.SERVICE, FollowingStage.id(old)::equals, forced, unsafe -> {});
+    }
+
+    private static List<String> warnings(FollowingStage following) {
+        return following.told(UNSAFE).stream()
+                .map(told -> told.event().reason().orElseThrow())
+                .toList();
+    }
+
+    /** Follows as a user who has these rights at each Redis, besides those that following needs. */
+    private FollowingStage followAs(RedisFleet fleet, String... rights) throws Exception {
+        for (RedisProcess server : fleet.redis()) {
+            server.ask("ACL", "SETUSER", "mover", "on", ">secret", "+ping", "+role");
+            for (String right : rights) {
+                server.ask("ACL", "SETUSER", "mover", right);
+            }
+        }
+        var login = Optional.of(new RedisSecurity.Login(Optional.of("mover"), "secret"));
+        return FollowingStage.of(
+                directory,
+                FollowingStage.watch(
+                        fleet,
+                        fleet.redis(),
+                        fleet.sentinels(),
+                        FollowingStage.login(directory, "password", login),
+                        Optional.empty(),
+                        HealthCheckTlsSettings.OFF));
+    }
+
+    @Test
+    void noAcknowledgedWriteIsLostWithTheRightsThatTheManualNames() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = followAs(
+                        fleet, "+client|pause", "+client|unpause", "+client|kill", "+replicaof", "+config|rewrite")) {
+            for (int moves = 0; moves < 2; moves++) {
+                RedisProcess old = fleet.primary();
+                try (Writer writer = new Writer(old)) {
+                    assertThat(move(following, old, false)).isEmpty();
+
+                    RedisProcess next = fleet.awaitOtherThan(old);
+                    assertThat(next.ask("GET", "count")).isEqualTo(writer.last());
+                    assertThat(Files.readString(old.file())).contains("replicaof 127.0.0.1 " + next.port());
+                    fleet.awaitQuiet();
+                }
+            }
+            assertThat(warnings(following)).isEmpty();
+        }
+    }
+
+    @Test
+    void aUserWhoMayNotPauseMovesItWithAWarning() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = followAs(fleet)) {
+            RedisProcess old = fleet.primary();
+
+            assertThat(move(following, old, false)).isEmpty();
+
+            following.awaitOffered(fleet.awaitOtherThan(old));
+            assertThat(warnings(following)).singleElement().asString().contains("may be lost", "+client|pause");
+        }
+    }
+
+    @Test
+    void whatIsHeldBackIsNotReleasedByAUserWhoMayNotDemote() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = followAs(fleet, "+client|pause", "+client|unpause");
+                Writer writer = new Writer(fleet.primary())) {
+            RedisProcess old = fleet.primary();
+
+            assertThat(move(following, old, false)).isEmpty();
+
+            assertThat(old.info("clients")).doesNotContainEntry("blocked_clients", "0");
+            assertThat(fleet.awaitOtherThan(old).ask("GET", "count")).isEqualTo("" + writer.acknowledged);
+            assertThat(warnings(following)).singleElement().asString().contains("+replicaof");
+        }
+    }
+
+    @Test
+    void aReplicaThatLacksWritesIsInTheWayUnlessTheMoveIsForced() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = FollowingStage.of(directory, fleet)) {
+            RedisProcess old = fleet.primary();
+            RedisProcess slow = fleet.redis().getLast();
+            // It stays connected and answers, and applies nothing.
+            slow.ask("CLIENT", "PAUSE", "60000", "WRITE");
+            old.ask("SET", "count", "1");
+
+            assertThat(move(following, old, false).orElseThrow())
+                    .startsWith(slow.endpoint() + " does not have all writes");
+            assertThat(old.info("clients")).containsEntry("blocked_clients", "0");
+            assertThat(old.ask("INCR", "count")).isEqualTo(2L);
+            assertThat(fleet.primary()).isSameAs(old);
+
+            assertThat(move(following, old, true)).isEmpty();
+            assertThat(warnings(following)).singleElement().asString().contains(slow.endpoint(), "forced");
+        }
+    }
+
+    @Test
+    void aReplicaThatIsDeadIsNotInTheWay() throws Exception {
+        try (RedisFleet fleet = RedisFleet.in(directory).start();
+                FollowingStage following = FollowingStage.of(directory, fleet);
+                Writer writer = new Writer(fleet.primary())) {
+            RedisProcess old = fleet.primary();
+            fleet.redis().getLast().kill();
+
+            assertThat(move(following, old, false)).isEmpty();
+
+            assertThat(fleet.redis().get(1).ask("GET", "count")).isEqualTo(writer.last());
+        }
+    }
+
+    @Test
+    void writesGoOnWhenTheSentinelsRefuse() throws Exception {
+        try (RedisFleet fleet =
+                        RedisFleet.in(directory).redis("replica-priority 0").start();
+                FollowingStage following = FollowingStage.of(directory, fleet);
+                Writer writer = new Writer(fleet.primary())) {
+            RedisProcess old = fleet.primary();
+
+            assertThat(move(following, old, false).orElseThrow()).contains("SENTINEL FAILOVER", "NOGOODSLAVE");
+
+            assertThat(old.info("clients")).containsEntry("blocked_clients", "0");
+            long before = writer.acknowledged.get();
+            await().atMost(FollowingStage.PATIENCE).until(() -> writer.acknowledged.get() > before);
+        }
+    }
+}
