@@ -44,7 +44,7 @@ public record PlanInput(
         PlanCarryOver before,
         Instant now) {
     private static final Primary NOT_ASKED =
-            new Primary.Unknown(Set.of(), "Outrider has not asked for the primary yet");
+            new Primary.Unknown(Set.of(), "Outrider has not looked up the primary yet");
 
     public PlanInput {
         // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.

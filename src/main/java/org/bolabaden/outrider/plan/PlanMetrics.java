@@ -92,7 +92,7 @@ public record PlanMetrics(
     private static void backends(MetricsWriter out, List<OneBackend> backends) {
         out.gauge(
                 "outrider_backend_up",
-                "1 while the backend is judged fit to serve, and its proxy has not taken it out.");
+                "1 while the backend is considered healthy, and its proxy has not taken it out.");
         // An absent backend gets no series, because it is no fault and a 0 would raise an alarm.
         backends.stream()
                 .filter(one -> one.up() || !one.is(BackendVerdict.Status.ABSENT))
@@ -119,12 +119,12 @@ public record PlanMetrics(
     private static void services(MetricsWriter out, List<OneService> services, Map<ServiceName, Long> passed) {
         out.gauge(
                 "outrider_service_healthy_backends",
-                "Backends of the service that are judged fit to serve, and that their proxy has not taken out.");
+                "Backends of the service that are considered healthy, and that their proxy has not taken out.");
         services.forEach(service -> service.in(out)
                 .is(service.backends().stream().filter(OneBackend::up).count()));
         passed.forEach((name, healthy) ->
                 out.sample().labels(LabelSet.ofService(name.value())).is(healthy));
-        out.gauge("outrider_service_panic", "1 while too few backends are up, so that all serve as if they were.");
+        out.gauge("outrider_service_panic", "1 while too few backends are up, so all get traffic (panic mode).");
         services.forEach(service -> service.in(out).is(service.plan().panic().isPresent() ? 1 : 0));
         out.gauge("outrider_service_muted", "1 while the events of all its backends are muted.");
         services.forEach(service -> service.in(out).is(service.plan().allMuted().isPresent() ? 1 : 0));
@@ -146,8 +146,7 @@ public record PlanMetrics(
                 .ifPresent(left -> one.in(out).is(left)));
         out.gauge(
                 "outrider_tls_certificate_expiry_seconds",
-                "Seconds until the end of the certificate that the backend showed to its last check; below 0 after"
-                        + " it.");
+                "Seconds until the backend's certificate expires, as of its last check; negative once expired.");
         backends.forEach(one -> one.known()
                 .flatMap(BackendHealth::certificateExpiry)
                 .ifPresent(end -> one.in(out).is(Duration.between(now, end).toMillis() / 1e3)));

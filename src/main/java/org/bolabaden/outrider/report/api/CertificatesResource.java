@@ -62,7 +62,7 @@ public class CertificatesResource {
     @Path("/renewals")
     @Blocking
     @ResponseStatus(202)
-    @Operation(summary = "Has this node request the certificate for a name now, or without a name all certificates")
+    @Operation(summary = "Requests a host name's certificate from the CA now, or all certificates if no name is given")
     @APIResponse(
             responseCode = "202",
             description = "The requests have begun",

@@ -43,7 +43,7 @@ public class CopiesResource {
     @Path("/{service}/trials")
     @Consumes(MediaType.WILDCARD)
     @Blocking
-    @Operation(summary = "Asks this node's copy of a service for its page")
+    @Operation(summary = "Sends a probe to this node's copy of a service")
     public CopyTrial trial(@Context HttpServerRequest request, @PathParam("service") String service) {
         guard.require(request);
         ContainerProbeResult answer = stages.frontDoor().askOwnCopy(service);

@@ -41,9 +41,9 @@ public class GoneResource {
     @DELETE
     @Path("/{name}")
     @Blocking
-    @Operation(summary = "Forgets a name whose container or node is gone")
+    @Operation(summary = "Forgets a service whose container or node is gone")
     @APIResponse(responseCode = "204", description = "It is forgotten")
-    @APIResponse(responseCode = "404", description = "No gone container or dead node has that name")
+    @APIResponse(responseCode = "404", description = "No stopped container or dead node has that name")
     public void forget(@Context HttpServerRequest request, @PathParam("name") String name) {
         guard.require(request);
         if (!operator.forget(name)) {

@@ -71,14 +71,14 @@ public class PeersResource {
     @Blocking
     @Operation(
             summary =
-                    "What this node tells its peers: drains, what it sees down, its version of services.yaml; for those who know the"
-                            + " token of peers.token_file, where one is set")
+                    "This node's report to its peers: drains, what it sees as down, services.yaml version; needs the"
+                            + " token in peers.token_file, if set")
     @APIResponse(
             responseCode = "200",
             description = "The report",
             content = @Content(schema = @Schema(implementation = NodeReportJson.class)))
     @APIResponse(responseCode = "304", description = "The report has the tag in If-None-Match")
-    @APIResponse(responseCode = "404", description = "This node does not reach the node that is asked for")
+    @APIResponse(responseCode = "404", description = "This node cannot reach the requested node")
     @APIResponse(
             responseCode = "503",
             description = "This node has lost its state, and has not read its containers yet")

@@ -41,8 +41,8 @@ public class SealedCertificateResource {
     @Blocking
     @Produces(MediaType.TEXT_PLAIN)
     @Operation(
-            summary = "A certificate with its key, sealed for the sidecar that asks; never for a bearer token or the"
-                    + " command socket")
+            summary = "A certificate with its key, encrypted for the requesting sidecar; not available with a"
+                    + " bearer token or on the command socket")
     @APIResponse(responseCode = "200", description = "The sealed certificate")
     @APIResponse(responseCode = "404", description = "This node shares no such certificate")
     public String sealed(@Context HttpServerRequest request, @PathParam("fingerprint") String fingerprint) {

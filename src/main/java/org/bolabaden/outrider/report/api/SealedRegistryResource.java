@@ -39,7 +39,8 @@ public class SealedRegistryResource {
     @Produces(MediaType.TEXT_PLAIN)
     @Operation(
             summary =
-                    "services.yaml and the files that it includes, sealed for the sidecar that asks; with method: peers in distribution.yaml")
+                    "services.yaml and its includes, encrypted for the requesting sidecar; needs 'method:"
+                            + " peers' in distribution.yaml")
     @APIResponse(responseCode = "200", description = "The sealed files")
     @APIResponse(responseCode = "404", description = "This node does not share services.yaml")
     public String edition(@Context HttpServerRequest request) {

@@ -107,7 +107,7 @@ public class StatusResource {
     @GET
     @Path("/dns")
     @APIResponse(responseCode = "200", description = "The records")
-    @APIResponse(responseCode = "404", description = "This node keeps no public records")
+    @APIResponse(responseCode = "404", description = "This node manages no public DNS records")
     public DnsJson.Dns dns() {
         return stages.records()
                 .status()

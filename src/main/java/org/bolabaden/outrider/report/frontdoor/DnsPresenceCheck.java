@@ -40,7 +40,7 @@ public final class DnsPresenceCheck {
             RequestPathStep.DNS,
             "no_address",
             "no address in DNS",
-            "this node's resolver has no A or AAAA record for it, and has one for other names of that domain",
+            "this node's resolver has no A or AAAA record for the name, but resolves others in its domain",
             "Add a record with the public address of each node, or correct the name. If only"
                     + " your clients' resolver knows it, set health_checks.front_door to {dns: off}.",
             false);

@@ -210,7 +210,7 @@ public final class EdgeCertificates {
                 () -> seconds(certificate -> Duration.between(clock.instant(), certificate.notAfter())));
         meters.gauges(
                 "outrider.edge.certificate.lifetime.seconds",
-                "The whole lifetime of that certificate.",
+                "Total validity period of a certificate that this node's proxy presents.",
                 () -> seconds(PresentedCertificate::lifetime));
     }
 

@@ -40,7 +40,7 @@ final class HandshakeFaults {
                     "no_certificate",
                     "no certificate",
                     proxy + " refuses the TLS handshake",
-                    "Give " + proxy + " a certificate for the name. Its log says why it got none.",
+                    "Give " + proxy + " a certificate for the name. The proxy's log says why it has none.",
                     true));
         }
         X509Certificate leaf = shown.chain().getFirst();
@@ -50,7 +50,8 @@ final class HandshakeFaults {
                     "wrong_certificate",
                     "a certificate for another name",
                     proxy + " shows " + quoted(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
-                    "Give " + proxy + " a certificate for the name. Its log says why it got none." + BEHIND_A_CDN,
+                    "Give " + proxy + " a certificate for the name. The proxy's log says why it has none."
+                            + BEHIND_A_CDN,
                     false));
         }
         return outOfDate(proxy, leaf, now).or(() -> trusted.test(shown) ? Optional.empty() : untrusted(proxy, leaf));

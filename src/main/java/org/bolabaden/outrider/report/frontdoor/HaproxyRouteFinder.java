@@ -130,7 +130,8 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
                                 host,
                                 Result.UNVERIFIED,
                                 "no client request was seen yet, and Outrider does not know where HAProxy listens",
-                                "Let Outrider read HAProxy's file, and name it in watcher.yaml, as in 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
+                                "Let Outrider read haproxy.cfg, and set its path in watcher.yaml, as in"
+                                        + " 'haproxy: {config: /etc/haproxy/haproxy.cfg}'.")
                         : ProxyRoute.of(
                                 VerdictInput.HAPROXY,
                                 visited.name(),

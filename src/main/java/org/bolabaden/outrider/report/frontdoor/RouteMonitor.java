@@ -322,7 +322,7 @@ public final class RouteMonitor {
                         new StepFault(
                                 seen.step(),
                                 RouteEvidence.KIND,
-                                "a request that fails",
+                                "a failing request",
                                 seen.account(),
                                 seen.next(),
                                 false)));

@@ -11,10 +11,11 @@ final class SiteProbeAdvice {
 
     static String ofFailure(ProxyRoute way) {
         if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
-            return "HAProxy served this before, so look at the last change of haproxy.cfg, and at the"
+            return "This route worked before, so look at the last change to haproxy.cfg, and at the"
                     + " servers' logs. If the service has moved on purpose, its next request clears this.";
         }
-        return "Read the logs of " + way.proxy() + " and of the application, and test each address on the way from "
+        return "Read the logs of " + way.proxy() + " and of the application, and test each address in the"
+                + " request path from "
                 + way.proxy() + "'s network.";
     }
 

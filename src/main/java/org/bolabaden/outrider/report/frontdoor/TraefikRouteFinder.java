@@ -92,7 +92,7 @@ final class TraefikRouteFinder {
             String why =
                     switch (fate) {
                         case Fate.Taken taken ->
-                            "Traefik gives the requests to the router "
+                            "Traefik sends the requests to the router "
                                     + taken.by().shortName();
                         case Fate.Disabled disabled ->
                             "Traefik has disabled the router: "

@@ -16,7 +16,7 @@ public final class VerdictMetrics {
     public static void register(LatestVerdict verdict, SampledMeters meters) {
         meters.gauges(
                 "outrider.service.down",
-                "1 while the status calls the service down, or it keeps going down.",
+                "1 while 'outrider status' reports the service as down, or the service is flapping.",
                 () -> verdict.get().map(VerdictMetrics::down).orElse(Map.of()));
         meters.gauges(
                 "outrider.causes",

@@ -65,8 +65,8 @@ final class ConfigurationCauses {
         found.add(
                 CauseKind.UNREAD,
                 IgnoredRegistryWarning.of(stages.settings()),
-                "an edit of services.yaml is not read",
-                "Move the file as shown, or delete it. bootstrap.sh then makes the link again.");
+                "an edit of services.yaml is ignored",
+                "Move the file as shown, or delete it. bootstrap.sh then recreates the symlink.");
         stages.records()
                 .status()
                 .ifPresent(status -> found.add(status, stages.settings().dns()));
@@ -162,8 +162,8 @@ final class ConfigurationCauses {
         add(
                 CauseKind.SHARED,
                 discovery.excused().stream().reduce((one, other) -> one + "; " + other),
-                "a shared name may admit unauthorised clients through another node",
-                "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
+                "a host name shared between nodes may admit unauthorised clients through another node",
+                "Set up the PROXY hop, or list the middleware in discovery.harmless. 'outrider lint' shows how.");
     }
 
     /**

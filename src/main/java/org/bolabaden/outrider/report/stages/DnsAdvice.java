@@ -87,7 +87,7 @@ record DnsAdvice(Stages stages, NodeName self) {
             return "";
         }
         return "DNS still sends clients there: "
-                + (silent ? "'outrider dns withdraw " + node + "'" : "a drain of the node") + " takes " + marked
+                + (silent ? "'outrider dns withdraw " + node + "'" : "draining the node") + " takes " + marked
                 + " out.";
     }
 

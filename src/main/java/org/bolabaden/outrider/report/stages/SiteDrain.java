@@ -42,7 +42,8 @@ record SiteDrain(Stages stages, Service site) {
             if (service.isEmpty()) {
                 warnings.accept(
                         target
-                                + " is served by TLS passthrough, so its last copy goes on serving; stop its container to close it");
+                                + " is served by TLS passthrough, so its last copy keeps serving; stop its"
+                                        + " container to take the site offline");
             }
         }
         Optional<SiteDrain> site = service.filter(

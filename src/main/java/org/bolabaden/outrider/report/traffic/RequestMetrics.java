@@ -18,14 +18,14 @@ public final class RequestMetrics {
                 services.stream().filter(ServiceTotals::isCounted).toList();
         out.counter(
                 "outrider_service_requests_total",
-                "Clients' requests of the service, or sessions where it does not speak HTTP. Each counts at one node.");
+                "Client requests to the service, or sessions if it is not HTTP. Each is counted on only one node.");
         counted.forEach(one -> sample(out, "", one).is(one.counts().requests()));
         out.counter("outrider_service_errors_total", "Errors of the service's requests, by kind.");
         counted.forEach(one -> errors(out, one));
         out.family(
                 "outrider_service_response_seconds",
                 MetricsWriter.MetricType.SUMMARY,
-                "Time in which the service's requests were answered.");
+                "Response time of the service's requests.");
         counted.stream().filter(ServiceTotals::isHttp).forEach(one -> {
             sample(out, "_sum", one).is(one.counts().seconds());
             sample(out, "_count", one).is(one.counts().timed());

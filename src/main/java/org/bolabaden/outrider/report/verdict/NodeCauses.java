@@ -151,7 +151,8 @@ final class NodeCauses {
                                         + "'."
                                         + (services.isEmpty()
                                                 ? ""
-                                                : " If a site with labels is gone for good: 'outrider forget NAME'.")
+                                                : " If a site defined by labels is gone for good: 'outrider"
+                                                        + " forget NAME'.")
                                 : "Look at Docker on " + name + ": 'docker ps -a'."),
                 own.stream()
                         .map(OfBackend::since)
@@ -202,7 +203,7 @@ final class NodeCauses {
                 Condition.TROUBLE,
                 CheckFault.SLOW_TRAEFIK.title(words.node(node.name())),
                 "its clients wait",
-                "it keeps answering new connections late, so Outrider probes it less often",
+                "it is repeatedly slow to answer new connections, so Outrider probes it less often",
                 CheckFault.SLOW_TRAEFIK.next(),
                 facts.now(),
                 Cause.About.ofNode(node.name()),

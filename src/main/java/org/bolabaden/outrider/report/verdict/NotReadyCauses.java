@@ -34,7 +34,7 @@ public final class NotReadyCauses {
                 title,
                 "",
                 why,
-                "Wait until the check has ended.",
+                "Wait for the check to finish.",
                 since,
                 Cause.About.CONFIGURATION,
                 List.of());

@@ -191,7 +191,7 @@ public final class AtomicFile {
                         from.toString(),
                         null,
                         "its owner and group (" + wanted.get("uid") + ":" + wanted.get("gid")
-                                + ") cannot be kept by this user; run as that user or as root");
+                                + ") cannot be kept by this user; run as the owner or as root");
             }
         }
     }

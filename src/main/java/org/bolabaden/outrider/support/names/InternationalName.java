@@ -49,7 +49,7 @@ final class InternationalName {
             if (point < FIRST_BEYOND_ASCII) {
                 out.append((char) point);
             } else if (!Character.isUnicodeIdentifierPart(point) || Character.isIdentifierIgnorable(point)) {
-                throw new IllegalArgumentException("no character of a host name: " + Character.getName(point));
+                throw new IllegalArgumentException("invalid character in a host name: " + Character.getName(point));
             }
         }
         int basic = out.length();

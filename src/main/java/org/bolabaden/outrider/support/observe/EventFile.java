@@ -153,7 +153,7 @@ public final class EventFile {
         return lost == 0
                 ? Optional.empty()
                 : Optional.of(Event.info("event_file_recovered")
-                        .reason(path + " is written again; " + lost + " lines are missing in it"));
+                        .reason(path + " is writable again; " + lost + " lines are missing from it"));
     }
 
     private Optional<Event> failed(IOException failure, Instant now) {

@@ -72,7 +72,7 @@ public final class EnvironmentFile {
                 if (at + 1 < lines.size()
                         && CONTINUED.matcher(lines.get(at + 1)).matches()) {
                     throw new IOException(
-                            place(at) + ": the value seems to go on in the next line, expected all of it in one");
+                            place(at) + ": the value seems to continue on the next line, expected a single line");
                 }
                 return text.isEmpty() ? Optional.empty() : Optional.of(new Value(place(at), text));
             }
@@ -108,7 +108,8 @@ public final class EnvironmentFile {
         if (written.startsWith("'") || written.startsWith("\"")) {
             Matcher quoted = QUOTED.matcher(written);
             if (!quoted.matches()) {
-                throw new IOException(place(at) + ": the value does not end with its quote, expected one at each end");
+                throw new IOException(place(at) + ": the value does not end with a matching quote, expected one"
+                        + " at each end");
             }
             return quoted.group(2).strip();
         }

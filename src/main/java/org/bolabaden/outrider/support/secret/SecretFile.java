@@ -93,7 +93,7 @@ public final class SecretFile {
         if (mode.stream().anyMatch(WRITERS::contains)) {
             throw new IOException(file + ": users other than its owner may"
                     + " write it (" + PosixFilePermissions.toString(mode)
-                    + "), so that it is not secret; expected chmod go-w");
+                    + "), so it cannot be trusted; expected chmod go-w");
         }
     }
 

@@ -39,7 +39,7 @@ public final class PrivateKeys {
     public static PrivateKey read(String text) throws IOException {
         Matcher block = BLOCK.matcher(text);
         if (!block.find()) {
-            throw new UnusablePemException("no private key in it that is PKCS#8, PKCS#1 or SEC1 and not encrypted");
+            throw new UnusablePemException("no private key in it, expected an unencrypted PKCS#8, PKCS#1 or SEC1 key");
         }
         byte[] content;
         try {

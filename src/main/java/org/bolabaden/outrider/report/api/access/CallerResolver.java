@@ -105,7 +105,7 @@ public class CallerResolver {
             }
             return caller.filter(CallerResolver::isService)
                     .map(uid ->
-                            "its connection is that of the service account with uid " + Integer.toUnsignedString(uid));
+                            "its connection comes from the service account with uid " + Integer.toUnsignedString(uid));
         } catch (IOException untold) {
             return Optional.empty();
         }

@@ -113,7 +113,7 @@ public class PeerAuthentication {
     public Proven admitProof(HttpServerRequest request, PeerKey key) {
         PeerRequest.Signed signed = PeerRequest.read(request.getHeader("Authorization"))
                 .orElseThrow(() -> new NotAuthorizedException(
-                        "only the sidecar of another node may read this; a bearer token does not open it",
+                        "only the sidecar of another node may read this; a bearer token is not accepted",
                         PeerRequest.challenge(nonces.current())));
         byProof(signed, key, request).requireMeans(stages.settings().node());
         Admission admission = admission(request);

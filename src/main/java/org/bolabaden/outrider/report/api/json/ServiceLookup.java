@@ -58,7 +58,7 @@ final class ServiceLookup {
                 .map(text -> PrintableText.line(text, LONGEST_REFUSAL))
                 .collect(Collectors.joining());
         return refusals.isEmpty() && stages.settings().discovery().isPresent()
-                ? "; Outrider knows no container that asks for it either"
+                ? "; Outrider knows no container that claims this host name either"
                 : refusals;
     }
 

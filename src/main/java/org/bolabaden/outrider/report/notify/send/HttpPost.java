@@ -61,7 +61,7 @@ final class HttpPost {
     static Outcome ofMessagingService(Outcome outcome) {
         if (WEB_PAGE.matcher(outcome.words()).lookingAt()) {
             return Outcome.Failed.refused(
-                    "a web page answered, expected the service itself: correct the URL, or exempt Outrider from"
+                    "the response is a web page, not the receiver's API: correct the URL, or exempt Outrider from"
                             + " the authentication in front of it");
         }
         return NOT_OK.matcher(outcome.words()).lookingAt() ? Outcome.Failed.refused(outcome.words()) : outcome;

@@ -68,7 +68,7 @@ public final class MessageSender {
 
     private static String remedy(String words) {
         if (words.startsWith("HTTP 401") || words.startsWith("HTTP 403")) {
-            return "; renew its token, or the URL that has one";
+            return "; renew its token, or the URL that contains the token";
         }
         if (words.startsWith("HTTP 404") || words.startsWith("HTTP 410")) {
             return "; it may have been deleted: correct its URL";

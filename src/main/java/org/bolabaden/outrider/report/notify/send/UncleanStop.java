@@ -40,8 +40,9 @@ public final class UncleanStop implements Stage {
                                 Event.error(AlarmType.UNCLEAN_STOP.word())
                                         .reason(
                                                 before.equals(BootId.read())
-                                                        ? "Outrider was killed or has crashed, and runs again"
-                                                        : "this host went down without a shutdown, as in a power cut, and runs again")));
+                                                        ? "Outrider was killed or has crashed, and is running again"
+                                                        : "this host went down without a shutdown, as in a"
+                                                                + " power cut, and is back up")));
     }
 
     @Override
