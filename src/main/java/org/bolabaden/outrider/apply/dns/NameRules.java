@@ -77,7 +77,7 @@ record NameRules(DesiredRecords wanted, List<ZoneRecord> records) {
                 .map(other -> RecordSetPlan.settled(
                         key,
                         Standing.REFUSED,
-                        "this node's record is there, but that of "
+                        "this node's record is published, but the record of "
                                 + other.mark().node().orElse(other.address().getHostAddress())
                                 + (other.proxied() ? " is proxied" : " is not proxied")
                                 + ", and Cloudflare proxies all records of a name if one is proxied; give all nodes"

@@ -56,6 +56,7 @@ public record RecordSetPlan(RecordKey key, Standing standing, String reason, Lis
                 : settled(
                         key,
                         Standing.REFUSED,
-                        "the name's CNAME record allows no address beside it; delete that record, or take the name out of dns.names");
+                        "the name's CNAME record cannot coexist with an address record; delete that record, or take"
+                                + " the name out of dns.names");
     }
 }

@@ -91,7 +91,7 @@ public final class ZonePlanner {
                 wish.key(),
                 List.of(
                         own.isEmpty()
-                                ? new Change.Create(wish, Purpose.PUBLISH, "this node has no record here")
+                                ? new Change.Create(wish, Purpose.PUBLISH, "this node has no record for this name")
                                 : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address has changed")));
     }
 
@@ -137,7 +137,7 @@ public final class ZonePlanner {
         }
         List<Change> rest = besides(right, own, set);
         return rest.isEmpty()
-                ? RecordSetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is there")
+                ? RecordSetPlan.settled(wish.key(), Standing.PUBLISHED, "this node's record is published")
                 : RecordSetPlan.changing(wish.key(), rest);
     }
 
@@ -147,7 +147,8 @@ public final class ZonePlanner {
                         own.stream()
                                 .filter(record -> !record.equals(staying))
                                 .<Change>map(extra ->
-                                        new Change.Delete(extra, Purpose.TIDY, "this node has another record here")),
+                                        new Change.Delete(extra, Purpose.TIDY, "this node has another record for this"
+                                                + " name")),
                         set.stream().filter(this::isDead).map(ZonePlanner::withoutPeer))
                 .toList();
     }
@@ -174,8 +175,8 @@ public final class ZonePlanner {
                                     records.created(key, wish.address().get()),
                                     Purpose.RESCUE,
                                     (set.isEmpty()
-                                                    ? "there is no record here at all"
-                                                    : "only dead nodes have a record here")
+                                                    ? "the name has no record of this type"
+                                                    : "only dead nodes have a record for this name")
                                             + "; this node's record is published although " + wish.reason())))
                     : RecordSetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
         }

@@ -326,7 +326,7 @@ public final class OutputUpdater implements AutoCloseable {
                     .ifPresent(from -> reports.once(
                             output,
                             Event.warn("output_restored")
-                                    .reason(output + ": was missing; the last good content is back, from " + from)));
+                                    .reason(output + ": was missing; restored the last good content from " + from)));
         } catch (IOException fault) {
             reports.once(output, Event.error("output_not_written").reason(ErrorText.notWritten(output, fault)));
         }

@@ -51,7 +51,7 @@ record RouterTls(ForeignConfiguration around, RuleForms forms, NodeSettings.Trae
         if (demanding.isPresent() && service.hosts().stream().anyMatch(HostPattern::isWild)) {
             hold(
                     service,
-                    "is not served at its patterns: the TLS options " + demanding.get()
+                    "is not served for its wildcard hosts: the TLS options " + demanding.get()
                             + " may ask for a client certificate, and Traefik applies them to exact host names alone; list these names");
             return Patterns.REFUSED;
         }

@@ -244,7 +244,7 @@ public final class OutriderLabels {
                         value,
                         inside,
                         "HAProxy listens at port " + clients
-                                + " of each node, where Docker publishes it already; expected"
+                                + " of each node, but Docker already publishes the container on that port; expected"
                                 + " another published port");
             } else {
                 offer(
@@ -302,7 +302,7 @@ public final class OutriderLabels {
 
     private static String unpublished(int port) {
         return (port == 0 ? "none of its ports is" : "its port " + port + " is not")
-                + " published where other nodes reach it; expected one at the node's private address";
+                + " published where other nodes can reach it; expected a port published at the node's private address";
     }
 
     /** Docker lists no ports of a container between two of its restarts, so they are not judged then. */

@@ -30,7 +30,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
         }
         if (decision.ledger().hasNote(LocalCopyInfo.Kind.SERVED_TOO, holder.place(), one)) {
             return Optional.of(twoCopies(
-                    one, "was served while its node did not know of " + holder.id() + ", and is refused now"));
+                    one, "received traffic while its node was unaware of " + holder.id() + ", and is refused now"));
         }
         if (!holder.place().isByOwnLabel() && one.node().equals(holder.node())) {
             // A rival whose router outranks the holder's is closed, and the holder with it.

@@ -58,7 +58,7 @@ public record HolderFindings(HolderDecision decision) {
                 name,
                 name + " is refused at this node",
                 why,
-                "Fix the link. If the other side is really off, type " + drains + " here.",
+                "Fix the network link. If the unreachable nodes are really down, run " + drains + " here.",
                 since,
                 List.of(name));
     }

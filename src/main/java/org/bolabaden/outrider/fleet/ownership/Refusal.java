@@ -89,9 +89,10 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                 claim.at(EdgeScheme.HTTP),
                 Kind.CONTESTED,
                 Optional.of(holder),
-                claim.node() + " has a router for plain HTTP at " + claim.host() + ", and so has "
+                claim.node() + " has a router for plain HTTP at " + claim.host() + ", and so does "
                         + holder.description()
-                        + ", which keeps plain HTTP. HTTPS is not affected. If both lead to one application, run it on"
+                        + ", which keeps the plain HTTP traffic. HTTPS is not affected. If both lead to one"
+                        + " application, run it on"
                         + " the same nodes as the one for HTTPS; if not, remove one of the routers");
     }
 

@@ -38,8 +38,7 @@ record PeerMetrics(
                 this::inStep);
         meters.gauges(
                 "outrider.peer.disagreements",
-                "Nodes whose backends the peer sees up and this node down, or the other way round, for long enough to"
-                        + " tell.",
+                "Nodes on whose backends' health the peer and this node persistently disagree.",
                 () -> each(Peer::up, this::disagreements));
         meters.gauge(
                 "outrider.peer.store.up",

@@ -124,7 +124,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
         this.store = new PeerStoreSync(vertx, inputs, events, clock, this::change);
         this.file = PeerFile.in(stateDirectory);
         this.stateWriter =
-                new StateWriter(events, "after a restart, drains of peers that are out of reach would not be known");
+                new StateWriter(events, "after a restart, the drains of unreachable peers would not be known");
         this.remembered = read();
         this.membership = new Membership(
                 first,

@@ -159,7 +159,7 @@ final class ApiThroughRouter {
             return ApiHealth.API_OFF + ", expected 'api: {}' in its settings";
         }
         return statuses.contains(ApiRouterFile.NOT_LOCAL)
-                ? "Traefik sees Outrider come from an address that is not this machine's"
+                ? "Traefik sees Outrider's requests coming from an address that is not this machine's"
                 : refused.apply(statuses.getFirst());
     }
 

@@ -34,7 +34,7 @@ final class EntryPointRefusal {
                 : "the entry point's middleware " + String.join(" or ", names)
                         + (known.isEmpty() ? " (judging by Traefik's files)" : "");
         return which + " blocks access to Traefik's API: it answers " + status
-                + " to Outrider. Let this machine's address pass it, or give Traefik's API an"
+                + " to Outrider. Allow this machine's address in that middleware, or give Traefik's API an"
                 + " entry point of its own (api.insecure: true, and entryPoints.traefik.address: 127.0.0.1:8080)";
     }
 

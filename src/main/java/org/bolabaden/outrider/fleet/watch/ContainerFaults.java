@@ -59,7 +59,7 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
         return switch (symptom.kind()) {
             case NO_SERVER ->
                 "If the container runs, Traefik's own health check fails: correct " + key("healthcheck.path")
-                        + ". Traefik's log has the answer that it gets.";
+                        + ". Traefik's log shows the response to that check.";
             case NEVER_OPEN -> ofPort();
             case CLOSED ->
                 "Read the container's log: 'docker logs "

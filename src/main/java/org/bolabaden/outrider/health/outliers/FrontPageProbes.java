@@ -36,7 +36,7 @@ record FrontPageProbes(Instant asked, Map<BackendId, String> failing, Set<Backen
     static final FrontPageProbes NOT_ASKED = new FrontPageProbes(Instant.MIN, Map.of(), Set.of());
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final String LATE = " gets no whole answer in " + TIMEOUT.toSeconds() + " s";
+    private static final String LATE = " gets no complete response in " + TIMEOUT.toSeconds() + " s";
     // A twin counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
     private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
     // How often Outrider requests the front page from each twin to compare them. A page that fails at random everywhere

@@ -108,7 +108,7 @@ record OutlierReport(
                 Condition.TROUBLE,
                 "a backend of " + service + " fails clients' requests",
                 suspicion instanceof Ejection
-                        ? "the other copies serve"
+                        ? "the other copies serve its traffic"
                         : "it gets a small share of the traffic to test its recovery",
                 backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
                 "Look at that backend's log, at what it depends on, such as a database or an auth server, and at the network to it. It returns by itself.",

@@ -166,7 +166,7 @@ final class RequestQueueDetector {
         return fresh(now)
                 .filter(reading -> reading.open() >= SUSPICIOUS_OPEN)
                 .flatMap(reading -> times.risenFrom()
-                        .map(from -> "requests rose from " + millis(from) + " to " + millis(reading.time())))
+                        .map(from -> "latency rose from " + millis(from) + " to " + millis(reading.time())))
                 .map(evidence -> new LocalQueue(Finding.PROVEN, evidence))
                 .orElse(new LocalQueue(Finding.DOUBTED, ""));
     }

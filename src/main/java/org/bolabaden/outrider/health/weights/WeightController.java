@@ -267,7 +267,7 @@ public final class WeightController {
                 .average()
                 .orElseThrow();
         if (time > 2 * usual) {
-            return "requests rose from " + WeightedServer.millis(usual) + " to " + WeightedServer.millis(time);
+            return "latency rose from " + WeightedServer.millis(usual) + " to " + WeightedServer.millis(time);
         }
         return queued.stream().anyMatch(PoolMember::busy)
                 ? "checks time out"

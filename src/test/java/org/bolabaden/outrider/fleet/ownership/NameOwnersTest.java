@@ -73,7 +73,7 @@ class NameOwnersTest {
         assertThat(serving(plain, both)).containsExactly(plain, both.at(EdgeScheme.HTTPS));
         assertThat(decide(plain, both).refused()).singleElement().satisfies(refusal -> {
             assertThat(refusal.claim()).isEqualTo(both.at(EdgeScheme.HTTP));
-            assertThat(refusal.reason()).contains("which keeps plain HTTP");
+            assertThat(refusal.reason()).contains("which keeps the plain HTTP traffic");
         });
     }
 

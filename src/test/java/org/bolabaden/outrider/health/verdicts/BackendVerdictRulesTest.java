@@ -156,7 +156,7 @@ class BackendVerdictRulesTest {
 
         assertThat(verdict.status()).isEqualTo(Status.UP);
         assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
-        assertThat(verdict.reason()).isEqualTo("it has stopped flapping: released, after 128 s");
+        assertThat(verdict.reason()).isEqualTo("it has stopped flapping and returns to service, after 128 s");
     }
 
     @Test
@@ -165,7 +165,7 @@ class BackendVerdictRulesTest {
         BackendVerdict verdict =
                 passed(passed(fallenTwice(), 0, DAMPED), 0, PLAIN).verdict();
 
-        assertThat(verdict.reason()).isEqualTo("it has stopped flapping: released, after 1 s");
+        assertThat(verdict.reason()).isEqualTo("it has stopped flapping and returns to service, after 1 s");
     }
 
     @Test

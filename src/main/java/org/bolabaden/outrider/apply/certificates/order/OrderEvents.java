@@ -53,7 +53,7 @@ final class OrderEvents {
     void failing(Set<CertificateDomains> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered")
-                    .reason("this node has no failed certificate requests left"));
+                    .reason("this node's certificate requests are no longer failing"));
         }
     }
 

@@ -98,7 +98,8 @@ final class OrderLimits {
                     case FORCED -> failure.at();
                 };
         return new EarliestOrderTime(
-                        at, "the fleet waits after a failure; 'outrider certificates --renew NAME' asks the CA at once")
+                        at, "the fleet is backing off after a failed request; 'outrider certificates --renew NAME'"
+                                + " asks the CA at once")
                 .orLater(new EarliestOrderTime(failure.retryAfter(), "the CA has asked the fleet to wait"));
     }
 

@@ -55,7 +55,7 @@ final class OrderQueue {
                 from.at().plus(step(from.at()).multipliedBy(ahead.size())),
                 ahead.isEmpty() || from.at().isAfter(now)
                         ? from.state()
-                        : "it is the turn of " + ahead.getFirst().node());
+                        : "the next node to request it is " + ahead.getFirst().node());
         return afterRivals(ownRetry().map(mine::orLater).orElse(mine));
     }
 
@@ -130,7 +130,8 @@ final class OrderQueue {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
             return new EarliestOrderTime(
-                    Times.greatest(failure.at().plus(wait), failure.retryAfter()), "this node waits after a failure");
+                    Times.greatest(failure.at().plus(wait), failure.retryAfter()), "this node is backing off after a"
+                            + " failed request");
         });
     }
 }

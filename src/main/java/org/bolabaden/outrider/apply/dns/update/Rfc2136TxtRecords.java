@@ -69,7 +69,8 @@ final class Rfc2136TxtRecords implements TxtRecords {
                     List.of(WireRecord.text(text.name(), text.value(), TTL)))) {
                 throw new IOException(
                         text.name()
-                                + " is a CNAME, expected none; lego follows one (docs/certificates.md#wildcards-at-any-dns-provider)");
+                                + " is a CNAME, expected none; the ACME client lego can follow CNAMEs"
+                                + " (docs/certificates.md#wildcards-at-any-dns-provider)");
             }
         } catch (IOException failed) {
             throw failure(failed);

@@ -145,7 +145,7 @@ public final class HaproxyReload implements Reload {
         if (pid.isEmpty()) {
             ineffective = failure.isEmpty() ? command : ineffective;
             throw new ReloadFailedException(failure.orElseGet(() -> name(command)
-                    + " ended with 0, but HAProxy got no new worker within " + seconds(patience)
+                    + " exited with code 0, but HAProxy got no new worker within " + seconds(patience)
                     + ": the command does not reload the HAProxy of haproxy.socket, or HAProxy refused the file and its"
                     + " log says why"));
         }

@@ -90,7 +90,7 @@ public record SocketPath(SocketKind kind, Path path) {
         }
         return new SocketFault(
                 SocketFault.Type.CLOSED,
-                denied("enter", directory) + ", so " + path + " is out of its reach",
+                denied("enter", directory) + ", so " + path + " is inaccessible",
                 "Let Outrider's user enter that directory, for example by 'chmod a+x " + directory + "'.");
     }
 

@@ -218,12 +218,13 @@ public final class BackendDifferences {
         if (!now.checkConfigured()) {
             String effect = compared.lostAtAKill().contains(new Command.HealthUp(now.ref()))
                     ? "it would stay down if Outrider were killed"
-                    : "only a running Outrider takes it out";
+                    : "a failure is detected only while Outrider runs";
             return Optional.of(new Difference(
                     now.ref() + " has no check in HAProxy, so " + effect + ". It needs " + line(now, "check") + ".",
                     "Add 'check' to each server's line."
                             + (pool.exclusive()
-                                    ? " Have it ask for the role (docs/own-proxies.md), or a replica can get writes while Outrider is stopped."
+                                    ? " Make the check query the replication role (docs/own-proxies.md), or a replica"
+                                            + " can get writes while Outrider is stopped."
                                     : "")));
         }
         return when(
@@ -232,13 +233,14 @@ public final class BackendDifferences {
                         && HaproxyCheckInference.result(row).equals("L4OK"),
                 () -> "HAProxy's health check is only a TCP connect to " + now.ref()
                         + ", so a replica can get writes while Outrider is stopped.",
-                "Have HAProxy's check ask for the role (docs/own-proxies.md).");
+                "Make HAProxy's check query the replication role (docs/own-proxies.md).");
     }
 
     private Optional<Difference> twin(ServerState now) {
         return Optional.ofNullable(elsewhere.get(place(now)))
                 .map(twin -> new Difference(
-                        twin + " leads to " + place(now) + " too, and no check or drain of Outrider's applies there.",
+                        twin + " leads to " + place(now) + " too, and Outrider's checks and drains do not apply to"
+                                + " that server.",
                         "Add a service with the other backend's name to manage that backend too."));
     }
 

@@ -122,7 +122,7 @@ final class CheckConflicts {
                 .service(service.name())
                 .change("up", "down")
                 .reason("HAProxy's own check holds " + CheckAdvice.names(down)
-                        + " down while ours passes: it is stricter, and takes precedence."
+                        + " down while Outrider's passes: it is stricter, and takes precedence."
                         + (planned.exclusive()
                                 ? ""
                                 : " Give Outrider the same health check, in services.yaml: "
@@ -135,7 +135,7 @@ final class CheckConflicts {
                     .service(server.backend().service())
                     .backend(server.backend().endpoint())
                     .change("up", "down")
-                    .reason("HAProxy's own check of " + server.ref() + " fails while ours passes"));
+                    .reason("HAProxy's own check of " + server.ref() + " fails while Outrider's passes"));
         }
     }
 

@@ -98,7 +98,7 @@ public final class DryRunCommands {
                 Condition.WELL,
                 "Outrider only observes HAProxy",
                 "",
-                "'outrider observed' reports what it would have gained and risked",
+                "'outrider observed' reports the benefits and risks of the changes it would have made",
                 "To let it apply changes, start it without --observe and haproxy.observe.",
                 now,
                 Cause.About.CONFIGURATION,

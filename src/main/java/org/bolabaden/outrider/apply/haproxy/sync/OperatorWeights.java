@@ -41,7 +41,7 @@ final class OperatorWeights {
                 Condition.WELL,
                 "the weights of " + first.backend() + " differ from haproxy.cfg",
                 compared.weightedByOthers().contains(first.backend())
-                        ? "Outrider does not weight this backend meanwhile"
+                        ? "Outrider has paused adjusting this backend's weights"
                         : "",
                 others.stream().limit(MAX_LINES).map(OperatorWeights::line).collect(Collectors.joining("\n")),
                 "To go back to the file's weight, send 'set weight " + first + " "

@@ -36,7 +36,7 @@ public final class RateAdvice {
         return apart.isEmpty()
                 ? Stream.empty()
                 : Stream.of("Traefik keeps a separate count for " + String.join(" and for ", apart)
-                        + ", so that one address can send more; expected a limit that allows for this");
+                        + ", so one client address can exceed the limit; expected a limit that allows for this");
     }
 
     private static Stream<String> costs(ServiceModel service) {

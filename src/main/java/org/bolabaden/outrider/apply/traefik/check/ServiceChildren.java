@@ -58,7 +58,7 @@ record ServiceChildren(Definitions definitions) {
                 .filter(Child::mustTell)
                 .map(child -> child.name().text())
                 .filter(child -> !reportsHealth(child))
-                .map(child -> "needs to know whether '" + child + "' is healthy, which has no healthCheck");
+                .map(child -> "needs to know whether '" + child + "' is healthy, but that service has no healthCheck");
         return Stream.concat(circle, silent).toList();
     }
 

@@ -54,7 +54,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
             case Nothing nothing -> {}
             case Table table
             when table.entries().isEmpty() && !shape.mayBeEmpty() ->
-                findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
+                findings.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
             case Table table -> table.entries().forEach((key, entry) -> key(shape, path, key, entry));
             case Scalar scalar when shape.mayBeEmpty() && BOOLEANS.contains(scalar.text()) -> {}
             case Scalar scalar -> misfit(line, path, scalar, "a mapping");
@@ -88,7 +88,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
             case Nothing nothing -> {}
             case Table table
             when table.entries().isEmpty() ->
-                findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
+                findings.add(line, path.get() + " is empty: remove it, or Traefik refuses the file");
             case Table table ->
                 table.entries()
                         .forEach((name, entry) -> each(

@@ -66,7 +66,8 @@ public record TraefikForwardingAdvice(EdgeSettings edge, boolean tlsChallenge, b
                                         .readTimeout()
                                         .map(theirs -> theirs.toSeconds() > own.toSeconds())
                                         .orElse(true))
-                        .map(one -> "uploads for containers on " + one.getKey() + " break here after " + own.toSeconds()
+                        .map(one -> "uploads for containers on " + one.getKey() + " time out on this node after "
+                                + own.toSeconds()
                                 + " s: set"
                                 + " transport.respondingTimeouts.readTimeout of Traefik's entry point to "
                                 + one.getValue()

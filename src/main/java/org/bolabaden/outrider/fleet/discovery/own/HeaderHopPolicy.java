@@ -72,7 +72,8 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
     public static String orHarmless(HeaderHopRequirements needs) {
         return needs.certain()
                 ? ""
-                : ". Or, if it lets in the same clients from any address, name it under discovery.harmless in services.yaml";
+                : ". Or, if its access decision does not depend on the client's address, name it under"
+                        + " discovery.harmless in services.yaml";
     }
 
     /**

@@ -34,7 +34,7 @@ public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig 
     /** Returns why the router is not shared, whichever entry point it listens at; empty if it can be shared. */
     Optional<String> ofRouter(Router router) {
         if (!router.enabled()) {
-            return Optional.of("Traefik found a mistake in this router, and does not serve it"
+            return Optional.of("Traefik found an error in this router, and does not serve it"
                     + (router.errors().isEmpty() ? "" : ": " + PrintableText.line(router.errors(), LONGEST_ERROR)));
         }
         if (router.service().endsWith("@internal") && !onlyRedirects(router)) {

@@ -154,7 +154,7 @@ final class OfferCollector {
                         .flatMap(EntryPointRouters::runsOnlyOnce)
                         .map(middleware ->
                                 "the entry point's middleware " + middleware.name() + " would change the request at"
-                                        + " both nodes; give it to the routers in place of the entry point"));
+                                        + " both nodes; attach it to the routers instead of the entry point"));
     }
 
     private Optional<String> whyAtHome(Router router, String host) {
@@ -182,7 +182,7 @@ final class OfferCollector {
         }
         boolean tls = router.tlsOptions().isPresent();
         return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")
-                + ", where clients of other nodes do not arrive"
+                + ", where other nodes do not forward requests"
                 + names.of(tls ? EdgeScheme.HTTPS : EdgeScheme.HTTP)
                         .map(name -> ", expected " + name)
                         .orElse("; traefik." + (tls ? "https" : "http")

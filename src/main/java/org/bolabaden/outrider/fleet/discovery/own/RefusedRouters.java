@@ -181,7 +181,7 @@ public record RefusedRouters(
             case 0 -> Optional.empty();
             case 1 ->
                 Optional.of(
-                        "Traefik leaves out " + containers.getFirst() + ", whose labels define " + name
+                        "Traefik ignores " + containers.getFirst() + ", whose labels define " + name
                                 + ". That container must have traefik.enable=true, a port, no unknown label, and pass its health check.");
             default ->
                 Optional.of("The labels of "

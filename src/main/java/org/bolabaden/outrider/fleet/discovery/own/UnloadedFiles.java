@@ -26,7 +26,7 @@ import org.bolabaden.outrider.support.observe.QuotableText;
 public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikConfig traefik) {
 
     private static final String STOPS_ALL =
-            " Until then Traefik loads no change of that directory, not even Outrider's.";
+            " Until then, Traefik ignores all changes in that directory, including Outrider's.";
 
     /** Returns a fault for each file that Traefik refuses, and for each host that a file names and Traefik lacks. */
     public List<NameFault> all() {

@@ -27,7 +27,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
      */
     Stream<String> unclaimed(Router router) {
         if (!router.enabled()) {
-            return Stream.of("Traefik found a mistake in this router, and does not serve it");
+            return Stream.of("Traefik found an error in this router, and does not serve it");
         }
         if (router.rule().isEmpty()) {
             return Stream.of("its rule cannot be read: " + router.ruleFault().orElse(""));

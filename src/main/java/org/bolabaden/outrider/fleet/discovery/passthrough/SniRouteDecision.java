@@ -130,7 +130,7 @@ record SniRouteDecision(
         }
         if (at.get().speaksFirst()) {
             return Optional.of("this node's entry point " + at.get().name()
-                    + " has only TCP routers without TLS, whose clients would be kept waiting by a router with TLS");
+                    + " has only TCP routers without TLS, and adding a TLS router would make their clients hang");
         }
         return own.isPresent() ? Optional.empty() : httpRouter(at.get());
     }

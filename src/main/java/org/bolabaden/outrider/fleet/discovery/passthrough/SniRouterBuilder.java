@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  */
 record SniRouterBuilder(
         SniRouteDecision choice, Leases leases, Set<NodeName> granted, PassthroughPortProbes.Results portTests) {
-    private static final String CONTAINER_DOWN = "its container does not take connections";
+    private static final String CONTAINER_DOWN = "its container does not accept connections";
 
     /**
      * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
@@ -267,8 +267,8 @@ record SniRouterBuilder(
                 ? "the Outrider of " + owner.node()
                         + " has not agreed to the TLS passthrough yet; it must be running, and reach this node"
                 : blocking.getFirst()
-                        + " may still pass other nodes' connections for it to this node, and a connection passes"
-                        + " three nodes at the most; start its Outrider, or remove it from services.yaml";
+                        + " may still pass other nodes' connections for it to this node, and a connection may cross"
+                        + " at most three nodes; start its Outrider, or remove it from services.yaml";
     }
 
     private String unproven(SniClaimingNode owner) {

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.docker.Container;
  */
 public record ComposeProject(List<Container> containers, List<String> unread) {
     private static final String REMEDY =
-            ", which only Docker Compose can follow: import what 'docker compose config --format json' prints";
+            ", which only Docker Compose can resolve: import the output of 'docker compose config --format json'";
 
     /**
      * Reads the files, and groups them into one project for each directory.

@@ -126,7 +126,7 @@ record DropReason(String kind, String why, String next) {
                 .findFirst()
                 .map(name -> new DropReason(
                         "no_port",
-                        container.place() + " exposes no port, and no label that Traefik reads names one",
+                        container.place() + " exposes no port, and no valid Traefik label sets one",
                         set(
                                 "traefik." + asked.protocol().key() + ".services." + name + ".loadbalancer.server.port",
                                 port)));
@@ -148,7 +148,7 @@ record DropReason(String kind, String why, String next) {
         return Optional.of(new DropReason(
                 "several_services",
                 asked.container().place() + " has the services " + String.join(", ", services) + ", and its router "
-                        + asked.name() + " names none",
+                        + asked.name() + " does not say which to use",
                 set(
                         asked.prefix() + "service",
                         NearestName.of(asked.name(), services).orElse("SERVICE"))));

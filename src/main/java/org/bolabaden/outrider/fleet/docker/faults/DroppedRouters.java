@@ -88,7 +88,7 @@ public final class DroppedRouters {
                         new StepFault(
                                 RequestPathStep.OWNER_ROUTER,
                                 told.kind(),
-                                "a container that Traefik leaves out",
+                                "a container that Traefik ignores",
                                 "Traefik on " + self + " has not created the router, because " + told.why(),
                                 told.next(),
                                 !served.contains(host))));
@@ -98,7 +98,7 @@ public final class DroppedRouters {
         if (routers().noneMatch(router -> router.provider().equals(LabelAdapter.PROVIDER))) {
             return new DropReason(
                     "no_provider",
-                    "it reads no container's labels",
+                    "it is not reading any container labels",
                     "Read Traefik's log. Its Docker provider must be on, reach Docker's socket, and be new enough for Docker's API.");
         }
         return new DropReason(

@@ -199,7 +199,8 @@ public final class ContainerConflictResolver {
                                 named.put(name, pool);
                                 ports.put(offer.port(), pool.description());
                             },
-                            () -> refuse(pool, "other containers have its name; expected another name"));
+                            () -> refuse(pool, "other containers already use its service name; expected another"
+                                    + " name"));
         }
     }
 

@@ -23,7 +23,7 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
     private static final int NOT_MODIFIED = 304;
     private static final int NOT_AUTHORIZED = 401;
     static final String OTHER_TOKEN =
-            "HTTP 401: it wants the token of its peers.token_file, which must be the same on all nodes";
+            "HTTP 401: the peer requires the token in its peers.token_file, which must be the same on all nodes";
     static final String WITHHELD =
             "HTTP 401: the peer wants the raw token, as earlier Outrider releases do, but has not"
                     + " authenticated to this node, so the token is not sent: upgrade Outrider there, or reach it by https";

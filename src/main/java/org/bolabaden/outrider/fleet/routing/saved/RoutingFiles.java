@@ -33,9 +33,9 @@ public final class RoutingFiles {
     public RoutingFiles(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
         this.routes =
-                new StateWriter(events, "after a restart, services of nodes that are out of reach would not be known");
+                new StateWriter(events, "after a restart, the services of unreachable nodes would not be known");
         this.containers =
-                new StateWriter(events, "after a restart, services of containers of other nodes would not be known");
+                new StateWriter(events, "after a restart, the services of other nodes' containers would not be known");
         this.owners = new StateWriter(
                 events, "after a restart, host names would be assigned to their dead nodes again" + " for a while");
         this.gone = new StateWriter(events, "after a restart, stopped and forgotten names would not be known");

@@ -105,7 +105,8 @@ public record PassthroughService(Service service, PassthroughCopies copies) {
                         CauseKind.SPLIT_HOST,
                         service.name().value(),
                         "the paths of " + copies.name().host() + " are served by different nodes",
-                        why + "; with client certificates, a client's connection goes to one node as a whole",
+                        why + "; with client certificates, the whole TLS connection goes to one node, whatever the"
+                                + " path",
                         "Run all containers of this host on the same nodes, or give each part a host name of its own.",
                         now));
     }

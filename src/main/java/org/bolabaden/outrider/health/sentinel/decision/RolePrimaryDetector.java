@@ -108,7 +108,7 @@ public record RolePrimaryDetector(
         }
         BackendId backend = followed.listed().get(present.get());
         return backend == null
-                ? new Primary.Withheld(standing.since(), present.get() + " was the primary, and is listed no more")
+                ? new Primary.Withheld(standing.since(), present.get() + " was the primary, but is no longer listed")
                 : new Primary.Offered(backend, standing.since(), Optional.empty(), standing.proof());
     }
 

@@ -128,7 +128,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         "link " + replica,
                         "the replica at " + replica + " has stopped replicating",
                         "the primary " + primary + " gets no acknowledgement from it",
-                        "Open " + primary + " to " + replica.host() + ", and look at the network between the two."));
+                        "Allow connections to " + primary + " from " + replica.host() + ", and look at the network"
+                                + " between the two."));
     }
 
     /** Each replica may need one full copy, as after a restart. More copies than that mean that they fail. */
@@ -164,7 +165,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                         : "it cannot connect to " + primary + ", which answers this node",
                 refusing
                         ? send(replica, "CONFIG SET masterauth PASSWORD") + ", with the primary's password."
-                        : "Open " + primary + " to " + replica.host()
+                        : "Allow connections to " + primary + " from " + replica.host()
                                 + ", and compare the replica's masterauth with the primary's password. The replica's log has the reason.");
     }
 

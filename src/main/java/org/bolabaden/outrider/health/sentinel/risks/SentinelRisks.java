@@ -156,7 +156,8 @@ final class SentinelRisks {
                 "the Sentinel at " + sentinel + " reports the healthy primary as down",
                 primary + " answers this node, so that Sentinel has a wrong auth-pass, or does not reach it",
                 "Send 'SENTINEL SET " + master + " auth-pass PASSWORD' to " + sentinel
-                        + ", with the primary's password. If that does not help, open " + primary + " to "
+                        + ", with the primary's password. If that does not help, allow connections to " + primary
+                        + " from "
                         + sentinel.host() + "."));
     }
 

@@ -168,7 +168,8 @@ class HaproxyReloadTest {
                         Outcome.Failed.class,
                         it -> assertThat(it.reason())
                                 .startsWith(
-                                        "the reload command 'true' ended with 0, but HAProxy got no new worker within 0.3 s: "
+                                        "the reload command 'true' exited with code 0, but HAProxy got no new worker"
+                                                + " within 0.3 s: "
                                                 + "the command does not reload the HAProxy of haproxy.socket, or"));
         assertThat(reload.reload(template("/no/such/program")))
                 .isInstanceOfSatisfying(

@@ -87,7 +87,7 @@ class TraefikForwardingAdviceTest {
                         "--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
                         "trusted proxies",
                         "rate limit slow@file",
-                        "on node2 break here after 60 s");
+                        "on node2 time out on this node after 60 s");
     }
 
     @Test

@@ -45,7 +45,7 @@ class LocalOnlyRulesTest {
     void aRouterThatTraefikHasDisabledStaysAtHome() {
         assertThat(whyAtHome("service: app, status: enabled")).isEmpty();
         assertThat(whyAtHome("service: app, status: disabled"))
-                .hasValue("Traefik found a mistake in this router, and does not serve it");
+                .hasValue("Traefik found an error in this router, and does not serve it");
     }
 
     @Test

@@ -127,7 +127,7 @@ class RouterSharingRulesTest {
                 "Host(`shop`)                               | websecure |               | not a fully qualified host name",
                 "Host(`dozzle.node1.example.org`)           | websecure |               | this node's name",
                 "Host(`own.example.org`)                    | websecure |               | discovery.names",
-                "Host(`a.example.org`)                      | intern    |               | clients of other nodes do not arrive",
+                "Host(`a.example.org`)                      | intern    |               | other nodes do not forward requests",
                 "Host(`a.example.org`                       | websecure |               | cannot be read"
             })
     void whatOthersCannotServeStaysAtHomeWithTheReason(String rule, String entryPoint, String passes, String reason) {

@@ -71,7 +71,7 @@ class SniRouterBuilderTest {
 
     @Test
     void connectionsAreClosedIfTheyCouldPassAFourthNode() {
-        assertClosed(besideAnOwner().hasGranted(THIRD, 1), "node3 may still pass", "three nodes at the most");
+        assertClosed(besideAnOwner().hasGranted(THIRD, 1), "node3 may still pass", "at most three nodes");
     }
 
     @Test

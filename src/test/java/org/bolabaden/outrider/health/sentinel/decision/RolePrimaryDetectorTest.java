@@ -262,7 +262,7 @@ class RolePrimaryDetectorTest {
         givenA();
         listing(B);
         assertThat(election.primary())
-                .isEqualTo(new Primary.Withheld(START, "node1:6379 was the primary, and is listed no more"));
+                .isEqualTo(new Primary.Withheld(START, "node1:6379 was the primary, but is no longer listed"));
 
         master(B);
 

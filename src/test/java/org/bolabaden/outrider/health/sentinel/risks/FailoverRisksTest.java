@@ -376,7 +376,7 @@ class FailoverRisksTest {
         assertThat(causesAfter(599)).isEmpty();
 
         attached.remove(redis(2));
-        assertOneRisk("10.8.0.2:6380 has no link", "Open 10.8.0.1:6380 to 10.8.0.2");
+        assertOneRisk("10.8.0.2:6380 has no link", "Allow connections to 10.8.0.1:6380 from 10.8.0.2");
 
         refusingLogins = true;
         assertOneRisk("rejects authentication attempts", "'CONFIG SET masterauth PASSWORD'");

@@ -39,7 +39,7 @@ public final class AcmeFailures {
                 new OrderException(
                         reached,
                         authority + " shows a certificate that this node does not trust",
-                        "name its signer in certificates.ca_file or add it to the host's CAs, and check this node's clock",
+                        "add its issuer to certificates.ca_file or to the host's CAs, and check this node's clock",
                         retryAfter);
             case SocketTimeoutException late ->
                 new OrderException(reached, authority + " did not answer in time", CHECK_REACHABILITY, retryAfter);
