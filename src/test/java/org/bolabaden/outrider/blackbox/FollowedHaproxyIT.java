@@ -63,7 +63,7 @@ class FollowedHaproxyIT {
     @Test
     void theCommandsFindEveryBackendWithoutAFile() {
         assertThat(type(sidecar, "status").out())
-                .contains("Steered in HAProxy: Web_Farm, backend_acme-http (backend _acme:http), orders, slots, ssh")
+                .contains("Managed in HAProxy: Web_Farm, backend_acme-http (backend _acme:http), orders, slots, ssh")
                 .contains("php/fpm");
         assertThat(type(sidecar, "probe", "orders").out()).contains("passed", "absent:standby");
     }

@@ -76,7 +76,7 @@ class SteeringIT {
                 .until(() -> sidecar.get("/api/v1/status").body().contains("not_steered"));
         assertThat(Artefact.runIn(directory, "status").out())
                 .contains(
-                        "Steered in HAProxy: shop (backend webfarm)",
+                        "Managed in HAProxy: shop (backend webfarm)",
                         "! blog is not managed in HAProxy",
                         "webfarm/sorry (127.0.0.1:1) is not in services.yaml")
                 .doesNotContain("All is well");

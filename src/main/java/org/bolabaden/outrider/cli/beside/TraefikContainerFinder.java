@@ -25,7 +25,7 @@ final class TraefikContainerFinder {
                 all.stream().filter(TraefikContainer::isTraefik).toList();
         if (traefiks.isEmpty()) {
             throw new UnknownTraefikException(
-                    "no container of Traefik runs on this host: start it, or name its container by --container");
+                    "no container of Traefik runs on this host: start it, or name its container with --container");
         }
         List<TraefikContainer> chosen = traefiks.stream()
                 .filter(one -> traefiks.size() == 1

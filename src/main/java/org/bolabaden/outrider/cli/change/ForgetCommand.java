@@ -9,7 +9,8 @@ import picocli.CommandLine.Parameters;
 /** {@code outrider forget NAME} ends the outage of a name whose container has stopped or whose node is dead. */
 @Command(
         name = "forget",
-        description = "Forgets a service whose container or node is gone: its alert is resolved, and another copy may"
+        description = "Forgets a service, host name or port whose container or node is gone: its alert is"
+                + " resolved, and another copy may"
                 + " take over.")
 public final class ForgetCommand extends JsonCommand {
 

@@ -41,7 +41,7 @@ public final class RenderCommand extends JsonCommand {
     @Option(
             names = "--force",
             description =
-                    "Replace files that were edited by hand, as --overwrite does; if there are none, do as --allow-shrink")
+                    "Acts as --overwrite if files were edited by hand, otherwise as --allow-shrink")
     private boolean force;
 
     @Override

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         description = {
             "Stops new sessions to a node, a service or a backend, and lets open ones finish.",
             "A site that is drained by its name shows a maintenance page.",
-            "Exit code 1 if sessions were left when --wait gave up; the drain stays in force."
+            "Exit code 1 if sessions are still open when --wait times out; the drain stays in force."
         })
 public final class DrainCommand extends JsonCommand {
     @Mixin

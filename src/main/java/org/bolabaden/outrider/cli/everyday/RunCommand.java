@@ -126,7 +126,7 @@ public final class RunCommand extends BaseCommand {
 
         try {
             if (!ended.await(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS)) {
-                errors.println("outrider: did not end within " + LONGEST_STOP.toSeconds() + " s, ends now");
+                errors.println("outrider: did not end within " + LONGEST_STOP.toSeconds() + " s, forcing exit");
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();

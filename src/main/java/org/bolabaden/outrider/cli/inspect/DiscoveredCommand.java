@@ -96,7 +96,7 @@ public final class DiscoveredCommand extends JsonCommand {
 
     private static void printPorts(Terminal terminal, List<DiscoveredJson.Port> ports) {
         if (!ports.isEmpty()) {
-            terminal.out().printf("%nFor the containers of every node:%n");
+            terminal.out().printf("%nTCP ports for all nodes' containers:%n");
         }
         for (DiscoveredJson.Port port : ports) {
             terminal.out()

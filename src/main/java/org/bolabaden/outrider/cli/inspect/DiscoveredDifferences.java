@@ -36,8 +36,8 @@ record DiscoveredDifferences(DiscoveredJson.Discovered all) {
                 service -> line(
                         terminal,
                         service.service(),
-                        "on " + names(service.nodes()) + " by services.yaml, on " + names(service.labelled())
-                                + " by labels"));
+                        "on " + names(service.nodes()) + " in services.yaml, but on " + names(service.labelled())
+                                + " in labels"));
         if (isNone()) {
             terminal.say("services.yaml and containers' labels say the same");
         }

@@ -101,7 +101,7 @@ public abstract class HostCommand extends BaseCommand {
                 description = "The address for that node's first DNS record")
         List<String> publicAddresses = new ArrayList<>();
 
-        @Option(names = "--anyway", description = "Accept unknown keys in Traefik's files, and new faults on a node")
+        @Option(names = "--anyway", description = "Accept unknown keys in Traefik's files, and new problems on a node")
         boolean anyway;
     }
 

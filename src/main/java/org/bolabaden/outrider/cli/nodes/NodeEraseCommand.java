@@ -23,7 +23,7 @@ final class NodeEraseCommand extends BaseCommand {
     @Parameters(paramLabel = "NODE")
     private String name = "";
 
-    @Option(names = "--dry-run", description = "Only check whether the node can be removed")
+    @Option(names = "--dry-run", description = "Only check whether the files can be edited that way")
     private boolean dryRun;
 
     @Override

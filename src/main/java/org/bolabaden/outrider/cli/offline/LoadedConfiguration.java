@@ -46,7 +46,7 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
 
     /** Returns the remark that an answer is not about the files as they are now. */
     public static String lastGoodIsUsed(String why) {
-        return "warning: this answer is for the last good configuration, not for the files: "
+        return "warning: this answer is for the last good configuration, not for the current files: "
                 + why.lines().findFirst().orElse("");
     }
 

@@ -53,7 +53,7 @@ public final class CheckTraefikCommand extends BaseCommand {
             names = "--directory",
             paramLabel = "DIR",
             defaultValue = "/etc/bolabaden/beside/routes",
-            description = "The host directory to mount if Traefik has no file provider directory (default:"
+            description = "The host directory to mount if Traefik's file provider has none mounted (default:"
                     + " ${DEFAULT-VALUE})")
     private Path spare = Path.of("/etc/bolabaden/beside/routes");
 
@@ -99,7 +99,7 @@ public final class CheckTraefikCommand extends BaseCommand {
         for (String address : all) {
             if (!HostName.isAddress(address)) {
                 throw new IOException("Traefik trusts only IP addresses, and a node is known as '" + address
-                        + "': give the addresses of all nodes by --nodes, this node's first");
+                        + "': give the addresses of all nodes with --nodes, this node's first");
             }
         }
         return new TrustedProxyAddresses(

@@ -62,7 +62,7 @@ public final class DrainText {
 
     /** Returns the line that says how to look at a closed site. */
     public static Optional<String> look(Drain drain) {
-        return drain.closes().flatMap(DrainsJson.ClosedSite::look).map(how -> "to look at it yourself: " + how);
+        return drain.closes().flatMap(DrainsJson.ClosedSite::look).map(how -> "to preview the site: " + how);
     }
 
     /** Counts the target's open sessions on this node and on all peers that answer. */

@@ -24,7 +24,7 @@ public final class RequestPathText {
             step.next().ifPresent(remedy -> terminal.say("    → " + remedy));
         }
         name.curl().ifPresent(command -> {
-            terminal.say(terminal.strong("To read the answer's text, run this on this node:"));
+            terminal.say(terminal.strong("To read the response body, run this on this node:"));
             terminal.say("  " + command);
         });
     }

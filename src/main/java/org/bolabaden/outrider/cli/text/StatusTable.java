@@ -140,7 +140,7 @@ public final class StatusTable {
     }
 
     private String steered(Map<String, String> backends, int most) {
-        return (status.haproxy().observed().orElse(false) ? "Observed" : "Steered") + " in HAProxy: "
+        return (status.haproxy().observed().orElse(false) ? "Observed" : "Managed") + " in HAProxy: "
                 + backends.entrySet().stream()
                         .limit(most)
                         .map(one -> one.getKey()

@@ -125,7 +125,8 @@ final class Clone {
         // it.
         if (listing.getBytes(StandardCharsets.UTF_8).length >= Git.MAX_OUTPUT / 2) {
             throw FetchException.refused(
-                    "has too many files; keep services.yaml in a directory of its own and set path");
+                    "has too many files; keep services.yaml in a directory of its own and set path in"
+                            + " distribution.yaml");
         }
         CommitFiles tree = CommitFiles.of(listing);
         if (tree.entries().isEmpty()) {

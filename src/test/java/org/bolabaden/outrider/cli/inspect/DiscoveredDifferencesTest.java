@@ -39,7 +39,7 @@ class DiscoveredDifferencesTest {
                         "Only in container labels (every node serves them):",
                         "  wiki.example.org  on node1",
                         "Different; services.yaml decides:",
-                        "  shop.example.org  on node1, node2 by services.yaml, on node3 by labels");
+                        "  shop.example.org  on node1, node2 in services.yaml, but on node3 in labels");
     }
 
     @Test

@@ -110,7 +110,7 @@ public final class HaproxyFile {
                     .stream()
                             .filter(line -> named.add(String.valueOf(line.number())))
                             .forEach(line -> found.add(new Finding.LeftOut(
-                                    from, line + " is not understood, and acts on no imported service")));
+                                    from, line + " is not understood, but affects no imported service")));
         }
     }
 

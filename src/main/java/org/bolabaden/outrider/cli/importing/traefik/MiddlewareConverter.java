@@ -56,7 +56,8 @@ final class MiddlewareConverter {
         if (!gates.equals(
                 gates.stream().sorted(Comparator.comparing(GATES::indexOf)).toList())) {
             draft.lacks(
-                    "the order of its middlewares; if two middlewares refuse a request, the other one may answer now");
+                    "the order of its middlewares; if two middlewares refuse a request, the client may now get"
+                            + " a different error");
         }
     }
 

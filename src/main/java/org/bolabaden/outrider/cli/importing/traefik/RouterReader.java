@@ -62,7 +62,7 @@ final class RouterReader {
 
     private Optional<String> idle() {
         if (!router.parentRefs().isEmpty()) {
-            return Optional.of("it gets requests through its parent routers, which services.yaml does not have");
+            return Optional.of("it gets requests through its parent routers, which services.yaml does not support");
         }
         if (!router.enabled()) {
             return Optional.of("Traefik has disabled it");

@@ -45,7 +45,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
     private Optional<String> filesFault(RegistryVersionFiles offered, RegistryVersionFiles held) throws IOException {
         if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
             return Optional.of(
-                    "its first file is not called " + held.source() + "; give source: the same file name on all nodes");
+                    "its main file is not called " + held.source() + "; set 'source' to the same file name on"
+                            + " all nodes");
         }
         if (offered.contents().size() > MAX_FILES) {
             return Optional.of("it has more than " + MAX_FILES + " files, expected fewer");
@@ -82,7 +83,7 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
             directory = directory.resolveSibling("").normalize();
         }
         if (!directory.toRealPath().startsWith(base().toRealPath())) {
-            return Optional.of("leads out of " + base() + " by a link, expected a file inside it");
+            return Optional.of("leads out of " + base() + " through a symbolic link, expected a file inside it");
         }
         return Files.isWritable(directory)
                 ? Optional.empty()
@@ -130,7 +131,7 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
                             offered.contents().keySet(),
                             offered.edition().version())
                     .orElseThrow(() -> new IOException(
-                            "it has files that its first file does not include; edit services.yaml again on any node"));
+                            "it has files that its main file does not include; edit services.yaml again on any node"));
         } catch (ConfigurationException mistakes) {
             throw new IOException(
                     "it does not load here: "

@@ -23,7 +23,8 @@ final class RegistryVersionCodec {
     private static final int LONGEST = 3_000_000;
     private static final int LARGEST_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
-            "services.yaml is too large to share between peers, expected at most 12 MB that gzip packs into 2 MB; use method: git";
+            "services.yaml is too large to share between peers, expected at most 12 MB, and 2 MB after gzip;"
+                    + " use method: git";
 
     private RegistryVersionCodec() {}
 

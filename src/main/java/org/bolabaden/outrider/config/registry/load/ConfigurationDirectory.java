@@ -285,7 +285,8 @@ public final class ConfigurationDirectory {
         if (YamlReader.isEmpty(file)) {
             mistakes.add(
                     SourcePosition.startOf(file.path()),
-                    "the file is empty, expected this node's settings; to have the defaults, delete it or write a comment");
+                    "the file is empty, expected this node's settings; to use the defaults, delete the file or"
+                            + " put a comment in it");
             return Optional.empty();
         }
         return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, WatcherSchema.FORM, mistakes);
@@ -297,7 +298,7 @@ public final class ConfigurationDirectory {
         if (tree.filter(read -> UnrelatedFileDetector.is(read, form)).isEmpty()) {
             return tree;
         }
-        mistakes.add(SourcePosition.startOf(file.path()), "has no key that belongs here, expected " + form.expected());
+        mistakes.add(SourcePosition.startOf(file.path()), "has no recognised key, expected " + form.expected());
         return Optional.empty();
     }
 

@@ -159,7 +159,7 @@ public final class RegistryHistory {
         int older = Math.max(0, own.size() - 1 - current);
         if (steps < 1 || steps > older) {
             String kept = own.isEmpty() ? "none is kept" : "it is " + generation(own.get(current), true, false);
-            throw new RollbackException("%s: no version %d steps before the one that runs: %s, with %d older ones"
+            throw new RollbackException("%s: no version %d steps before the one that runs (%s, with %d older versions)"
                     .formatted(store.directory(), steps, kept, older));
         }
         Stored target = own.get(current + steps);

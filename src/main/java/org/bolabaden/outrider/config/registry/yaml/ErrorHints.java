@@ -31,7 +31,7 @@ public final class ErrorHints {
             return copied;
         }
         if (WILDCARD.matcher(text).matches()) {
-            return "wildcards are allowed only in a service's hosts: write one name here";
+            return "this key takes no wildcard, unlike a service's hosts: write one name here";
         }
         return COMMENT.matcher(text).matches() ? "a comment begins with a space and #" : "";
     }
@@ -57,7 +57,7 @@ public final class ErrorHints {
     /** Returns a hint for a refused host. */
     public static String host(String text) {
         if (URL.matcher(text).matches()) {
-            return "write the host alone and its port in 'port', or all of it as 'url' if that is meant";
+            return "write only the host here and its port in 'port', or put the whole URL in 'url'";
         }
         if (IN_BRACKETS.matcher(text).matches()) {
             return "write it without the brackets";
@@ -77,7 +77,7 @@ public final class ErrorHints {
     /** Returns a hint for a refused host:port. */
     public static String endpoint(String text) {
         return text.matches("[*:]{0,2}[0-9]{1,5}")
-                ? "write which address, as 127.0.0.1:" + text.replaceAll("[*:]", "") + " for this machine alone"
+                ? "add an address, such as 127.0.0.1:" + text.replaceAll("[*:]", "") + " for this machine alone"
                 : any(text);
     }
 

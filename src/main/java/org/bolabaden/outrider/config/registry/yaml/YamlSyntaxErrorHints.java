@@ -64,7 +64,7 @@ record YamlSyntaxErrorHints(
                     "this is a Windows path: write the path on this machine, with /, as in /etc/outrider/file");
         }
         if (line().startsWith("```")) {
-            return Optional.of("this line is the code fence of a chat or a README, expected the file without it");
+            return Optional.of("this line is a Markdown code fence, expected the file without it");
         }
         // All lines are searched: a no-break space after a colon hides the key, but the parser fails only some lines
         // later.

@@ -28,7 +28,7 @@ class SiteMistakesTest {
             http: {a.org: {response_headers: {X: "a\\nb"}, B}}                      | on one line
             http: {a.org: {redirects: {/a/*: /a/b}, B}}                             | redirected for ever
             http: {a.org: {basic_auth: users, cache: 1m, B}}                        | would let caches serve protected pages to any client
-            http: {a.org: {sticky: true, backends: ['https://b.org']}}              | expected backends by host and port
+            http: {a.org: {sticky: true, backends: ['https://b.org']}}              | expected backends with host and port
             http: {'*.a.org': {https: {options: o}, B}}                             | expected full host names
             http: {a.org: {https: {options: o}, B}, b: {hosts: [a.org], paths: [/x], B}} | expected the same https.options
             http: {a.org: {tls: {verify: false, ca: ca.pem}, B}}                    | expected one of the two

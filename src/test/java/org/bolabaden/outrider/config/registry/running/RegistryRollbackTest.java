@@ -145,7 +145,7 @@ class RegistryRollbackTest {
         assertThatThrownBy(() -> fixture.rollback(3))
                 .isInstanceOf(RollbackException.class)
                 .hasMessageContaining("no version 3 steps before the one that runs")
-                .hasMessageContaining("with 2 older ones")
+                .hasMessageContaining("with 2 older versions")
                 .hasMessageNotContaining("\n");
         assertThatThrownBy(() -> fixture.rollback(0)).isInstanceOf(RollbackException.class);
     }

@@ -97,7 +97,7 @@ class ErrorHintsTest {
                 "{host: node1, port: $APP_PORT}|the variable $APP_PORT is not expanded",
                 "{host: 'node1.${DOMAIN}', port: 80}|the variable ${DOMAIN} is not expanded",
                 "${BACKEND}|the variable ${BACKEND} is not expanded",
-                "{host: 'http://node1', port: 80}|write the host alone and its port in 'port'",
+                "{host: 'http://node1', port: 80}|write only the host here and its port in 'port'",
                 "{host: 'node1:80', port: 80}|write node1 here, and 80 as the port",
                 "{host: \u201cnode1\u201d, port: 80}|typographic quotes",
                 "{host: node1, port: 80#web}|a comment begins with a space",
@@ -155,7 +155,7 @@ class ErrorHintsTest {
     void aPatternWhereOneHostIsMeantIsToldToBeOneName() {
         assertThat(mistake("    backends: [node1:80]", "    check: {host: '*.example.org'}"))
                 .startsWith("services.yaml:5:")
-                .endsWith("wildcards are allowed only in a service's hosts: write one name here");
+                .endsWith("this key takes no wildcard, unlike a service's hosts: write one name here");
     }
 
     @Test

@@ -88,7 +88,8 @@ public final class ConfigurationWarnings {
             warn(
                     "traefik.api",
                     "is not set, so routers from labels are not seen, and Outrider may bypass their authentication"
-                            + " or an entry point's mTLS; expected the address of its API, such as http://127.0.0.1:8080");
+                            + " or an entry point's mTLS; expected the address of Traefik's API, such as"
+                            + " http://127.0.0.1:8080");
         }
         if (inputs.contains("builtin:haproxy-http")) {
             services.stream()

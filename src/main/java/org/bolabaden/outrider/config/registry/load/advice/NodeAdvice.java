@@ -105,10 +105,10 @@ public final class NodeAdvice {
                         Backend first = places.putIfAbsent(backend.address(), backend);
                         if (first != null && !first.node().equals(backend.node())) {
                             lines.add("nodes: '" + first.node() + "' and '" + backend.node()
-                                    + "' have one address, so that "
+                                    + "' have the same address, so "
                                     + first.id().endpoint() + " and "
                                     + backend.id().endpoint() + " of " + service.name()
-                                    + " are one server; expected an address of its own for each node");
+                                    + " are one server; expected a different address for each node");
                         }
                     });
         });

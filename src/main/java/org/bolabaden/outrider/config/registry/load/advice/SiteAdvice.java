@@ -92,7 +92,7 @@ final class SiteAdvice {
                 && entrance.options().or(entrance::resolver).isPresent()) {
             say.accept(
                     ".https",
-                    "does not hold" + (entrance.options().isPresent() ? ", so no client is served" : "")
+                    "cannot be applied" + (entrance.options().isPresent() ? ", so no client is served" : "")
                             + "; expected traefik.https_entrypoint in watcher.yaml");
         }
     }

@@ -52,7 +52,7 @@ final class ExpectSchema {
     private static final Key<Map<String, HeaderValue>> IDENTITY = Key.optional(
             "identity",
             HeadersSchema.EXPECTED_ONES,
-            "Headers that identify the service. If they differ, another program has the port: wrong_service.");
+            "Headers that identify the service. If they differ, the check fails as wrong_service.");
 
     /**
      * The decoded value of {@code expect:}. {@code 200} is a status for an HTTP check, and a text for a TCP check.

@@ -31,7 +31,7 @@ final class HttpCheckSchema implements CheckKind {
     static final Key<String> HOST = Key.optional(
             "host",
             ScalarSchemas.HOST,
-            "The Host header and the name in TLS. Default: the service's name, or the host of the backend's url.");
+            "The Host header and TLS server name. Default: the service's name, or the host of the backend's url.");
     private static final Key<Map<String, String>> HEADERS = Key.optional(
             "headers", HeadersSchema.SENT_ONES, "More request headers, such as {Authorization: \"Bearer …\"}.");
     private static final Key<Boolean> FOLLOW = ScalarSchemas.flag(

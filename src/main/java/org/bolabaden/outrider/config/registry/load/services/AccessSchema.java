@@ -71,7 +71,7 @@ public final class AccessSchema {
             "rate_limit",
             ScalarSchema.text(
                             "a rate",
-                            "requests in a time of up to 24h, such as 20/s or 100/10m",
+                            "requests per period of up to 24h, such as 20/s or 100/10m",
                             AccessSchema::rate,
                             schema -> schema.put("pattern", "^" + RATE.pattern() + "$"))
                     .ofAmounts(),

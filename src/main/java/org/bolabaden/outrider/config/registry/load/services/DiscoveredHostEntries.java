@@ -82,7 +82,8 @@ final class DiscoveredHostEntries {
                 .located(ServiceSchema.CHECK)
                 .ifPresent(at -> mistakes.add(
                         at,
-                        "goes through each node's Traefik, expected a check of type http without address and port"));
+                        "the health check of a discovered service goes through each node's Traefik, expected a"
+                                + " check of type http without address and port"));
         return Optional.empty();
     }
 

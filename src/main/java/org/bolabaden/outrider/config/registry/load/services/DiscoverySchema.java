@@ -74,7 +74,8 @@ public final class DiscoverySchema {
                             "a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
                     0,
                     "a list such as [bans@file]"),
-            "Middlewares that do not filter by client address. Their routes are shared even if nodes forward that"
+            "Middlewares that admit the same clients whatever address they see. Their routes are shared even if"
+                    + " nodes forward that"
                     + " address only in headers. A name without @ matches any provider.");
 
     /** What services.yaml says under {@code discovery:}. */

@@ -104,7 +104,8 @@ final class MaintenanceSchema {
                             .error(
                                     entry.key().place(),
                                     "'" + key.name()
-                                            + "' belongs to a window with at and for, expected from and until alone"));
+                                            + "' belongs to a repeated window ('at' and 'for'), expected only"
+                                            + " 'from' and 'until'"));
         }
         if (until.isAfter(from)) {
             return Optional.of(new Once(new Span(from, until)));

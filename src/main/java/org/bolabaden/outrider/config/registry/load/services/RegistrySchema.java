@@ -59,7 +59,7 @@ public final class RegistrySchema {
     static final Key<Boolean> ALLOW_SHRINK = ScalarSchemas.flag(
             "allow_shrink",
             false,
-            "Accept that more than half of the services or backends are gone. Without it such a change needs confirmation.");
+            "Allow removing more than half of the services or backends. Without it such a change needs confirmation.");
     static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
             "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services discovered from container labels.");
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(

@@ -62,7 +62,7 @@ final class SentinelSchema {
                     "Enables or configures TLS to Redis. Certificates are always" + " verified.")
             .byDefault(HealthCheckTlsSettings.OFF, BooleanNode.FALSE);
     private static final Key<HealthCheckTlsSettings> SENTINEL_TLS =
-            Key.optional("sentinel-tls", CheckTlsSchema.FORM, "The same for the sentinels. Default: as tls.");
+            Key.optional("sentinel-tls", CheckTlsSchema.FORM, "TLS to the sentinels. Default: same as tls.");
     private static final Key<Duration> ISOLATION = Key.optional(
             "isolation",
             ScalarSchemas.duration("1s", "1d"),

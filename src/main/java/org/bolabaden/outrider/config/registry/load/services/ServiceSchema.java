@@ -89,7 +89,7 @@ final class ServiceSchema {
     static final Key<Boolean> STANDBYS = Key.optional(
             "standbys",
             IGNORE.form(),
-            "The check tests for a role, so a backend that reports another role is a"
+            "The check tests for a role, so a backend that responds but fails it is a"
                     + " [standby](services.md#standbys). Default: inferred from the check.");
 
     static final Key<List<Located<ServiceName>>> DEPENDS_ON = Key.optional(
@@ -168,7 +168,8 @@ final class ServiceSchema {
                             Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireSchema.TLS, DEPENDS_ON),
                             SiteSchema.OF_HTTP.stream())
                     .forEach(key -> fields.error(
-                            key, "belongs to a service with backends, expected it in the containers' labels"));
+                            key, "applies only to a service with backends, expected this setting in the"
+                                    + " containers' labels"));
         }
         return Optional.of(fields);
     }

@@ -73,7 +73,7 @@ public final class SiteSchema {
                     .onlyIf(name -> !name.matches("(?i)connection|content-length|transfer-encoding")),
             ScalarSchemas.matching(
                             "the value of a header",
-                            "up to 4096 visible ASCII characters and spaces, or \"\" to take it away",
+                            "up to 4096 visible ASCII characters and spaces, or \"\" to remove the header",
                             "[\\x20-\\x7e]{0,4096}")
                     .onlyIf(value -> !value.contains("${"))
                     .map(String::strip)
@@ -84,9 +84,10 @@ public final class SiteSchema {
             HEADERS,
             "Headers to set in each request to the backend. The value \"\" removes a header.");
     private static final Key<Map<String, String>> RESPONSE_HEADERS = Key.optional(
-            "response_headers", HEADERS, "Headers to set in each answer to a client. The value \"\" removes a header.");
+            "response_headers", HEADERS, "Headers to set in each response to a client. The value \"\" removes a"
+                    + " header.");
     private static final Key<Boolean> COMPRESS =
-            ScalarSchemas.flag("compress", false, "Compress answers that are text.");
+            ScalarSchemas.flag("compress", false, "Compress text responses.");
     static final Key<Map<String, String>> REDIRECTS = Key.optional(
             "redirects",
             HeadersSchema.byName(new TableSchema<>(
@@ -107,12 +108,13 @@ public final class SiteSchema {
     private static final Key<Duration> TIMEOUT = Key.optional(
             "timeout",
             ScalarSchemas.duration("1s", "24d"),
-            "How long a backend may be silent before the proxy gives the request or session up.");
+            "How long a backend may be silent before the request or session times out.");
 
     private static final Key<Integer> MAX_SESSIONS = Key.optional(
             "max_sessions",
             ScalarSchemas.wholeNumber("a number of sessions", 1, 1_000_000),
-            "The most concurrent connections to each backend. Further requests wait for 5 s, and then get 503. HAProxy only.");
+            "The maximum concurrent connections to each backend. Further requests wait for 5 s, and then get"
+                    + " 503. HAProxy only.");
 
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
@@ -245,7 +247,8 @@ public final class SiteSchema {
                 && service.backends().stream().anyMatch(backend -> backend.url().isPresent())) {
             refuse.accept(
                     STICKY,
-                    "another proxy chooses the server behind a url, expected backends by host and port, with 'protocol: https' for TLS");
+                    "cannot work because another proxy chooses the server behind a url, expected backends with"
+                            + " host and port, with 'protocol: https' for TLS");
         }
         if (site.isGuarded()) {
             refuse.accept(
@@ -271,7 +274,7 @@ public final class SiteSchema {
                 refuse.accept(
                         REDIRECTS,
                         from + " would be redirected for ever, expected "
-                                + (from.startsWith("/") ? "a place outside of it" : "a URL of another host"));
+                                + (from.startsWith("/") ? "a target outside that path" : "a URL of another host"));
             }
         });
     }

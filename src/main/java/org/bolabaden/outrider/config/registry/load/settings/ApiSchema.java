@@ -38,7 +38,8 @@ final class ApiSchema {
     private static final Key<Endpoint> AGENT_CHECK = Key.optional(
             "agent_check",
             ScalarSchemas.ENDPOINT,
-            "Where to answer the agent-check of HAProxys elsewhere, so that they follow drains. Default: nowhere.");
+            "Where to answer the agent-check of remote HAProxy instances, so that they follow drains. Default:"
+                    + " nowhere.");
     private static final Key<List<String>> HOSTS = Key.optional(
             "hosts",
             new ListSchema<>(ScalarSchemas.HOST, 0, "a list of host names"),

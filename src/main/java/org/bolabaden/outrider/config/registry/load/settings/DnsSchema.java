@@ -58,12 +58,12 @@ final class DnsSchema {
             "zone",
             ScalarSchemas.matching("the name of a zone", "a name such as example.org", LABELS)
                     .map(name -> name.toLowerCase(Locale.ROOT)),
-            "The zone. Needed for rfc2136. Default for cloudflare: CF_ZONE_ID, or found by the names.");
+            "The zone. Needed for rfc2136. Default for cloudflare: CF_ZONE_ID, or looked up from `names`.");
     private static final Key<List<RecordType>> TYPES = Key.optional(
             "types",
             new ListSchema<>(
                     ScalarSchemas.word("a type", List.of(RecordType.values()), RecordType::name), 1, "a list of types"),
-            "The records to keep: A, AAAA. Default: the types of the static addresses, else A.");
+            "The record types to manage: A, AAAA. Default: the types of the static addresses, else A.");
     private static final Key<Duration> TTL = Key.optional(
             "ttl",
             ScalarSchemas.duration("30s", "1d").onlyIf(ttl -> ttl.toMillisPart() == 0),
@@ -84,9 +84,10 @@ final class DnsSchema {
     private static final Key<URI> CHECK = Key.optional(
             "check",
             UrlSchemas.of("a check of the proxies"),
-            "The URL to ask on this host, every 5 s. Default: none, and a proxy is dead when `outrider status` says so.");
+            "The URL to probe on this host, every 5 s. Default: none, and a proxy is dead when `outrider"
+                    + " status` says so.");
     private static final Key<String> HOST =
-            Key.optional("host", ScalarSchemas.HOST, "The host name to ask for there. Default: the URL's.");
+            Key.optional("host", ScalarSchemas.HOST, "The host name for that probe. Default: the URL's.");
     private static final Key<StatusRanges> STATUS = Key.optional(
             "status",
             ScalarSchema.text(
@@ -111,9 +112,9 @@ final class DnsSchema {
                     "a mapping with drain or unhealthy_edge",
                     List.of(ON_DRAIN, EDGE),
                     fields -> new Withdrawal(fields.value(ON_DRAIN), fields.get(EDGE), Optional.empty())),
-            "When to remove this node's records. The last one of a name always stays.");
+            "When to remove this node's records. A name's last record is never removed.");
     private static final Key<Duration> DEAD_AFTER = Key.required(
-            "after", ScalarSchemas.duration("1m", "7d"), "How long a majority of the nodes must have seen it dead.");
+            "after", ScalarSchemas.duration("1m", "7d"), "How long a majority of the nodes must see the node down.");
     private static final Key<Duration> DEAD_PEERS = Key.optional(
             "withdraw_dead_peers",
             MappingSchema.of("a mapping such as {after: 1m}", List.of(DEAD_AFTER), fields -> fields.value(DEAD_AFTER)),

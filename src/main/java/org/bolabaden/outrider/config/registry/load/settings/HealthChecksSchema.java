@@ -69,7 +69,8 @@ final class HealthChecksSchema {
             "max_concurrent",
             ScalarSchemas.wholeNumber("a number of checks", 1, 65_536),
             STANDARD.maxConcurrent(),
-            "The maximum of concurrent health checks. Further ones wait, and do not fail. A low limit of open files lowers it.");
+            "The maximum number of concurrent health checks. Further checks wait, and do not fail. A low"
+                    + " open-file limit reduces it.");
     private static final Key<Boolean> PASSIVE = Key.optional(
                     "passive",
                     ScalarSchemas.onOrOff(true, false),

@@ -33,13 +33,13 @@ final class HealthRulesSchema {
             "slow_after",
             ScalarSchemas.duration("0s", "30d"),
             SlowPace.DEFAULT.after(),
-            "How long a backend has to be down for slow_interval.");
+            "How long a backend must be down before slow_interval applies.");
 
     private static final Key<Duration> HALF_LIFE = Key.optional(
             "half_life",
             ScalarSchemas.duration("1s", "1h"),
             FlapDamping.DEFAULT.halfLife(),
-            "The time in which the penalty halves.");
+            "The half-life of the flapping penalty.");
     private static final Key<Integer> SUPPRESS = Key.optional(
             "suppress",
             PENALTY,
@@ -49,7 +49,7 @@ final class HealthRulesSchema {
             "reuse",
             PENALTY,
             FlapDamping.DEFAULT.reuse(),
-            "The penalty below which it is trusted again. Less than suppress.");
+            "The penalty below which a backend is trusted again. Less than suppress.");
     private static final Key<Integer> CEILING = Key.optional(
             "ceiling",
             PENALTY,

@@ -46,7 +46,7 @@ final class NotifySchema {
     private static final Key<Target> WEBHOOK =
             Key.optional("webhook", NotifyTargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
     private static final Key<Target> ALERTMANAGER =
-            key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Here repeat_after is 1m and most_per_hour 1000.");
+            key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Defaults: repeat_after 1m, most_per_hour 1000.");
     private static final List<Key<Target>> TARGETS = List.of(
             WEBHOOK,
             Key.optional("ntfy", NotifyTargetSchemas.NTFY, "A topic of ntfy."),

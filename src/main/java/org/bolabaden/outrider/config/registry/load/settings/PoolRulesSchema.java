@@ -17,7 +17,7 @@ final class PoolRulesSchema {
     private static final Key<Duration> SLOW_START = Key.optional(
             "slow_start",
             ScalarSchemas.duration("1s", "1h"),
-            "The time in which a backend that recovers gets from 10 % to its whole weight. Default: off.");
+            "How long a recovered backend takes to ramp from 10 % to full weight. Default: off.");
     private static final Key<Percent> FLOOR = Key.optional(
             "floor",
             ScalarSchemas.PERCENT,
@@ -36,7 +36,7 @@ final class PoolRulesSchema {
     private static final Key<Boolean> LOCAL_FIRST = Key.optional(
                     "local_first",
                     ScalarSchemas.onOrOff(true, false),
-                    "Prefer a backend on this node while it keeps up. Containers with Traefik's labels do that even with off.")
+                    "Prefer a backend on this node while it keeps up. Always on for containers with Traefik labels.")
             .byDefault(true, "on");
     private static final Key<Percent> PANIC = Key.optional(
             "panic",

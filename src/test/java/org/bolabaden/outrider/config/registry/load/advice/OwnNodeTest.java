@@ -68,7 +68,7 @@ class OwnNodeTest {
         assertThat(advice("node1", BOTH, copied))
                 .singleElement()
                 .asString()
-                .startsWith("nodes: 'node1.example.org' and 'node2.example.org' have one address");
+                .startsWith("nodes: 'node1.example.org' and 'node2.example.org' have the same address");
         String behindOneRouter = "[{host: node1.example.org, port: 80}, {host: node2.example.org, port: 81}]";
         assertThat(advice("node1", behindOneRouter, copied)).isEmpty();
     }
