@@ -80,7 +80,7 @@ class Sidecar:
         self._process: subprocess.Popen[bytes] = stack.enter_context(running(self._with("run") + follow, f"{logs}/{name}.log"))
 
     def await_steering(self, loop: Loop) -> None:
-        await_that("Outrider steers HAProxy", lambda: "Managed" in self._status(loop), 120, self._process)
+        await_that("Outrider manages HAProxy", lambda: " in HAProxy: " in self._status(loop), 120, self._process)
 
     def require_running(self) -> None:
         if self._process.poll() is not None:

@@ -41,7 +41,7 @@ function ofSet(set) {
     set.missing_at.length > 0 && bad(`missing at ${set.missing_at.join(", ")}`),
     local(set.state),
     set.due && ["next request at ", time(set.due)],
-    set.failure && bad(`the request of ${set.failure.node} failed: ${set.failure.reason}`),
+    set.failure && bad(`the certificate request by ${set.failure.node} failed: ${set.failure.reason}`),
     set.failure?.remedy,
   ]);
 }

@@ -78,7 +78,7 @@ class SocketMistakesIT {
         Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx------"));
         Files.setAttribute(directory, "unix:uid", IMAGE_USER);
         sidecar.through(Artefact.asUser(IMAGE_USER)).start();
-        String closed = "closed to Outrider's user";
+        String closed = "not accessible to Outrider's user";
 
         assertThat(awaitCause(closed, "no permission to enter")).contains("'chmod a+x " + socket.getParent() + "'");
         Files.setPosixFilePermissions(socket.getParent(), PosixFilePermissions.fromString("rwx--x--x"));

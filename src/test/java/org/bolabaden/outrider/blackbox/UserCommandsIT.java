@@ -128,7 +128,7 @@ class UserCommandsIT {
         assertThat(sidecar.awaitEvent("output_recovered", event -> true)
                         .path("reason")
                         .asText())
-                .endsWith("its proxy runs it now");
+                .endsWith("the proxy has loaded this file now");
     }
 
     @Test

@@ -67,7 +67,7 @@ final class OutputEvents {
     private static Event recovery(Template template, OutputStatus.State trouble) {
         String how =
                 switch (trouble) {
-                    case PENDING -> "its proxy runs it now";
+                    case PENDING -> "the proxy has loaded this file now";
                     case HELD -> "matches the template again, and is kept up to date";
                     case REJECTED, FAILED, CHECKING, LIVE -> "the file is up to date, so nothing was written";
                 };

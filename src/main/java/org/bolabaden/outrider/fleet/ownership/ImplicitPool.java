@@ -30,7 +30,7 @@ public record ImplicitPool(ServiceName service, String name, List<NodeName> node
     /** Says which copies share whose clients. */
     public String description() {
         return "the copies on " + nodes.stream().map(NodeName::value).collect(Collectors.joining(", "))
-                + " share the clients of " + name;
+                + " share the traffic of " + name;
     }
 
     public String remedy() {

@@ -48,7 +48,7 @@ public class GoneResource {
         guard.require(request);
         if (!operator.forget(name)) {
             throw new NotFoundException("'" + PrintableText.line(name, LONGEST_NAME)
-                    + "' cannot be forgotten, because no stopped container or dead node has that name; gone now: "
+                    + "' cannot be forgotten, because no stopped container or dead node has that name; these can be forgotten: "
                     + listed(stages.discovery().routing().planned().gone()));
         }
     }

@@ -327,7 +327,7 @@ class PassThroughIT {
 
         Reports.eventually(() -> assertThat(
                         birch.outrider().run("explain", "typo.example.org").text())
-                .contains("Traefik on birch says of typo@file", "entryPoint \"https\" doesn't exist"));
+                .contains("Traefik on birch reports for typo@file", "entryPoint \"https\" doesn't exist"));
         birch.unlabel("typo");
     }
 

@@ -171,7 +171,7 @@ class ServiceByNameIT {
         Reports.eventually(
                 () -> assertThat(other.outrider().get("/api/v1/events").body())
                         .containsOnlyOnce("route_pooled")
-                        .contains("the copies on alder, birch share the clients of db"));
+                        .contains("the copies on alder, birch share the traffic of db"));
         assertThat(Reports.overview(other).toString()).contains("db is now load-balanced across nodes");
     }
 

@@ -179,7 +179,7 @@ class DrainImpactTest {
 
         assertThat(loss(NODE1, Drains.NONE, registry, PRIMARY.id(), DATABASE.id())
                         .toString())
-                .endsWith("follow it); no other backend is healthy for database")
+                .endsWith("with Sentinel); no other backend is healthy for database")
                 .startsWith("redis/node1:6379 is the primary");
     }
 }

@@ -95,7 +95,7 @@ public final class SocketAccess {
                 switch (fault.type()) {
                     case OF_MASTER -> "the master socket";
                     case MISSING -> "missing";
-                    case CLOSED -> "closed to Outrider's user";
+                    case CLOSED -> "not accessible to Outrider's user";
                     case BELOW_ADMIN -> "below level admin";
                 };
         return SocketKind.RUNTIME.title() + " is " + state;

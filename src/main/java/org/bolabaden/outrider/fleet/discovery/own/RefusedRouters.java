@@ -122,7 +122,7 @@ public record RefusedRouters(
                 RequestPathStep.OWNER_ROUTER,
                 "refused",
                 router.enabled() ? "a router with an unknown entry point" : "a router that Traefik refuses",
-                "Traefik on " + self + " says of " + router.shortName() + ": " + router.errors(),
+                "Traefik on " + self + " reports for " + router.shortName() + ": " + router.errors(),
                 remedy(router),
                 outage);
     }

@@ -107,7 +107,7 @@ class ContainerConflictResolverTest {
         assertThat(Contests.of(Registry.EMPTY, offers, nodes).unaskedPools())
                 .singleElement()
                 .satisfies(pool -> {
-                    assertThat(pool.description()).isEqualTo("the copies on node1, node2 share the clients of db");
+                    assertThat(pool.description()).isEqualTo("the copies on node1, node2 share the traffic of db");
                     assertThat(pool.remedy()).contains("outrider.copies=single");
                 });
 
