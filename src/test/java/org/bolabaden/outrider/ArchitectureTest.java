@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
@@ -170,7 +170,7 @@ class ArchitectureTest {
     @Test
     void theDecisionsReachNoFileSocketClockOrThread() {
         JavaMethod routing =
-                CLASSES.get(FleetRouting.class).getMethod("decide", FleetFacts.class, RoutingCarryOver.class);
+                CLASSES.get(FleetRouting.class).getMethod("decide", FleetRoutingInput.class, RoutingCarryOver.class);
         JavaMethod plan = CLASSES.get(Planner.class).getMethod("plan", long.class, PlanInput.class);
 
         assertThat(CallGraph.chains(routing, isTo(EFFECTS))).isEmpty();
@@ -195,7 +195,7 @@ class ArchitectureTest {
                 || access.getTargetOwner().isAssignableTo(CauseSource.class)
                 || access.getTarget()
                         .getFullName()
-                        .matches(".*[.](report[.]stages|java[.]util[.]concurrent|EdgeBudget|LatestPlan)[.].*");
+                        .matches(".*[.](report[.]stages|java[.]util[.]concurrent|EdgeProbeBudget|LatestPlan)[.].*");
 
         assertThat(Stream.concat(Stream.of(verdict), CLASSES.get(RequestPathTracer.class).getCodeUnits().stream())
                         .flatMap(start -> CallGraph.chains(start, live.or(isTo(EFFECTS))).stream()))

@@ -57,7 +57,7 @@ abstract class LibraryRules {
         assertThat(usersOf("io.vertx.ext.web.Route")).isEmpty();
         // The demo's backends stand in for a user's servers, and one more server for Docker's API.
         assertThat(usersOf("com.sun.net.httpserver.HttpServer"))
-                .isSubsetOf("cli.start.DemoBackendCommand", "cli.demo.DockerStandIn");
+                .isSubsetOf("cli.start.DemoBackendCommand", "cli.demo.FakeDockerApi");
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -78,7 +78,7 @@ final class ActivePassiveRule {
                 ServerRule.TURN,
                 Admin.READY,
                 "serves all clients: one copy at a time, and it is the first available",
-                server.admin() == Admin.READY ? server.handling() : ServerHandling.PLAIN);
+                server.admin() == Admin.READY ? server.handling() : ServerApplyOptions.PLAIN);
     }
 
     /** Only maintenance ends a server's sessions. Requests by HTTP end by themselves. */
@@ -93,7 +93,7 @@ final class ActivePassiveRule {
                 server.address(),
                 ready ? ServerRule.TURN : server.rule(),
                 ready && canServe(server) ? "healthy, " + why : server.reason(),
-                new ServerHandling(
+                new ServerApplyOptions(
                         server.handling().order(),
                         false,
                         true,

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.util.function.Predicate;
 import org.bolabaden.outrider.config.registry.Backend;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
@@ -16,11 +16,11 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  * @param weight its share; zero: it is drained
  * @param handling that of the owner's plan; plain for a node that is no owner
  */
-public record HopWeight(Weight weight, ServerHandling handling) {
-    private static final HopWeight NO_OWNER = new HopWeight(Weight.ZERO, ServerHandling.PLAIN);
+public record HopWeight(Weight weight, ServerApplyOptions handling) {
+    private static final HopWeight NO_OWNER = new HopWeight(Weight.ZERO, ServerApplyOptions.PLAIN);
 
     /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
-    public static HopWeight of(NodeName node, ServicePlan plan, RouteVariant variant) {
+    public static HopWeight of(NodeName node, ServicePlan plan, EntryPointForwarding variant) {
         return of(
                 plan, backend -> backend.node().equals(node) && variant.edges().containsKey(node));
     }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
 public final class LatestPlan {
     private final AtomicLong numbers = new AtomicLong();
-    private final Published<Optional<PlanUpdate>> latest = new Published<>(Optional.empty(), (_, _) -> true);
+    private final ObservableValue<Optional<PlanUpdate>> latest = new ObservableValue<>(Optional.empty(), (_, _) -> true);
 
     /** Returns a new sequence number for the next plan. Call it before reading the plan's inputs. */
     public long begin() {

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.drain.SiteClosure;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 public record Plan(
         long sequence,
         Map<ServiceName, ServicePlan> services,
-        Forwarding forwarding,
+        NodeForwardingConfig forwarding,
         FleetPlanExtension fleet,
         Map<ServiceName, SiteClosure> closed)
         implements BackendsInRotation {
@@ -37,13 +37,13 @@ public record Plan(
 
     /** Creates a plan in which no site is closed. */
     public Plan(
-            long sequence, Map<ServiceName, ServicePlan> services, Forwarding forwarding, FleetPlanExtension fleet) {
+            long sequence, Map<ServiceName, ServicePlan> services, NodeForwardingConfig forwarding, FleetPlanExtension fleet) {
         this(sequence, services, forwarding, fleet, Map.of());
     }
 
     /** Creates the plan of a node without discovery. */
     public Plan(long sequence, Map<ServiceName, ServicePlan> services) {
-        this(sequence, services, Forwarding.NONE, FleetPlanExtension.NONE);
+        this(sequence, services, NodeForwardingConfig.NONE, FleetPlanExtension.NONE);
     }
 
     @Override

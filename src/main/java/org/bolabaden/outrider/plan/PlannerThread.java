@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public final class PlannerThread implements AutoCloseable {
     static final Duration PACE = Duration.ofSeconds(1);
 
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final Consumer<ReplanRequest> make;
     private volatile Optional<Due> due = Optional.empty();
     private Deadline nextByTime = Deadline.now();
@@ -65,7 +65,7 @@ public final class PlannerThread implements AutoCloseable {
      */
     public PlannerThread(Consumer<ReplanRequest> make, EventSink events) {
         this.make = make;
-        worker = new Worker(
+        worker = new PeriodicWorker(
                 "planner",
                 LONGEST_TURN,
                 Duration.ZERO,

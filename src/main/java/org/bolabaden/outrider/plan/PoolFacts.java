@@ -83,9 +83,9 @@ record PoolFacts(
                                 input.before().panic().contains(service.name())));
     }
 
-    List<Candidate> candidates() {
+    List<ServerRuleInput> candidates() {
         return service.backends().stream()
-                .map(backend -> new Candidate(this, backend, input.status(service, backend)))
+                .map(backend -> new ServerRuleInput(this, backend, input.status(service, backend)))
                 .toList();
     }
 

@@ -32,7 +32,7 @@ public record PoolOptions(
         }
         ServiceName name = pool.service().name();
         Outliers outliers = pool.input().outliers();
-        List<Candidate> ready = pool.candidates().stream()
+        List<ServerRuleInput> ready = pool.candidates().stream()
                 .filter(server -> !server.isAway() && (server.isUp() || (server.isHeld() && server.isLastResort())))
                 .toList();
         return new PoolOptions(

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
  */
 record PrimaryPlan(Service service, PlanInput circumstances) {
     /** Returns the backend's plan. At most one is ready, except at the start, while the primary is still unknown. */
-    static ServerPlan of(Decision decision) {
+    static ServerPlan of(ServerRuleOutcome decision) {
         PoolFacts pool = decision.server().pool();
         PrimaryPlan plan = new PrimaryPlan(pool.service(), pool.input());
         return plan.drained(plan.server(
@@ -37,7 +37,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 .map(drain -> server.admin() != Admin.READY
                         ? server.because(drain.toString())
                         : drain.forced()
-                                ? server.overruled(ServerRule.DRAIN, Admin.DRAIN, server.reason(), ServerHandling.PLAIN)
+                                ? server.overruled(ServerRule.DRAIN, Admin.DRAIN, server.reason(), ServerApplyOptions.PLAIN)
                                         .because("takes no new sessions: " + drain)
                                 : server.because(drain + ", but no other backend can serve"))
                 .orElse(server);
@@ -76,7 +76,7 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 circumstances.address(backend),
                 ServerRule.PRIMARY,
                 reason,
-                ServerHandling.of(order));
+                ServerApplyOptions.of(order));
     }
 
     private ServerPlan out(Backend backend, String what, String why) {

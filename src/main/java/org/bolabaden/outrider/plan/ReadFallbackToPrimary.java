@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -43,6 +43,6 @@ final class ReadFallbackToPrimary {
 
     private static ServerPlan serving(ServerPlan server) {
         String why = "the primary, answers reads because no replica can; " + server.reason();
-        return server.overruled(ServerRule.PRIMARY_READS, Admin.READY, why, ServerHandling.of(Order.SERVE_AS_IF_UP));
+        return server.overruled(ServerRule.PRIMARY_READS, Admin.READY, why, ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
     }
 }

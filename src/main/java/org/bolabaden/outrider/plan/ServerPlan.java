@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.WeightShare;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.support.observe.LabelSet;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 
@@ -29,7 +29,7 @@ public record ServerPlan(
         Optional<InetAddress> address,
         ServerRule rule,
         String reason,
-        ServerHandling handling,
+        ServerApplyOptions handling,
         Optional<WeightShare> share) {
 
     /** Returns the plan of a server that has its full weight if it is ready, and else none. */
@@ -40,7 +40,7 @@ public record ServerPlan(
             Optional<InetAddress> address,
             ServerRule rule,
             String reason,
-            ServerHandling handling) {
+            ServerApplyOptions handling) {
         Weight weight = admin == Admin.READY ? backend.weight() : Weight.ZERO;
         return new ServerPlan(backend, admin, weight, role, address, rule, reason, handling, Optional.empty());
     }
@@ -84,7 +84,7 @@ public record ServerPlan(
     }
 
     /** Returns the plan that a later rule puts in the place of this one. */
-    ServerPlan overruled(ServerRule by, Admin state, String why, ServerHandling how) {
+    ServerPlan overruled(ServerRule by, Admin state, String why, ServerApplyOptions how) {
         return of(backend, state, Role.ACTIVE, address, by, why, how);
     }
 

@@ -15,24 +15,24 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 public enum ServerRule implements LowerCaseEnum {
     // The first of these that applies gives the server its state.
-    PRIMARY(Candidate::hasPrimary, PrimaryPlan::of),
-    FORBIDDEN(Candidate::isForbidden, Decision::block),
-    ABSENT(Candidate::isAbsent, Decision::omit),
-    DRAIN(Candidate::isDraining, Decision::drain),
-    BUSY(server -> server.isUpBy(DecidingRule.BUSY), Decision::serveOnEvidence),
-    NEEDED(server -> server.isUpBy(DecidingRule.NEEDED), Decision::serve),
-    NEVER_PASSED(server -> server.isUpBy(DecidingRule.NEVER_PASSED), Decision::serveOnEvidence),
-    ADOPTED(server -> server.isUpBy(DecidingRule.ADOPTED), Decision::serveOnEvidence),
-    ISOLATION(server -> server.isUpBy(DecidingRule.ISOLATION), Decision::serve),
-    SPILLOVER(server -> server.isUp() && server.pool().spillsOver(), Decision::serve),
-    LOCAL_FIRST(server -> server.isUp() && server.pool().localServes(), Decision::serve),
-    HEALTHY(Candidate::isUp, Decision::serve),
-    LAST_RESORT(Candidate::isLastResort, Decision::serveAsLastResort),
-    PANIC(Candidate::servesInPanic, Decision::serveInPanic),
-    UNCHECKED(Candidate::isUnchecked, Decision::takeOut),
-    EJECTED(Candidate::isEjected, Decision::takeOut),
-    FLAPPING(Candidate::isHeld, Decision::takeOut),
-    DOWN(_ -> true, Decision::takeOut),
+    PRIMARY(ServerRuleInput::hasPrimary, PrimaryPlan::of),
+    FORBIDDEN(ServerRuleInput::isForbidden, ServerRuleOutcome::block),
+    ABSENT(ServerRuleInput::isAbsent, ServerRuleOutcome::omit),
+    DRAIN(ServerRuleInput::isDraining, ServerRuleOutcome::drain),
+    BUSY(server -> server.isUpBy(DecidingRule.BUSY), ServerRuleOutcome::serveOnEvidence),
+    NEEDED(server -> server.isUpBy(DecidingRule.NEEDED), ServerRuleOutcome::serve),
+    NEVER_PASSED(server -> server.isUpBy(DecidingRule.NEVER_PASSED), ServerRuleOutcome::serveOnEvidence),
+    ADOPTED(server -> server.isUpBy(DecidingRule.ADOPTED), ServerRuleOutcome::serveOnEvidence),
+    ISOLATION(server -> server.isUpBy(DecidingRule.ISOLATION), ServerRuleOutcome::serve),
+    SPILLOVER(server -> server.isUp() && server.pool().spillsOver(), ServerRuleOutcome::serve),
+    LOCAL_FIRST(server -> server.isUp() && server.pool().localServes(), ServerRuleOutcome::serve),
+    HEALTHY(ServerRuleInput::isUp, ServerRuleOutcome::serve),
+    LAST_RESORT(ServerRuleInput::isLastResort, ServerRuleOutcome::serveAsLastResort),
+    PANIC(ServerRuleInput::servesInPanic, ServerRuleOutcome::serveInPanic),
+    UNCHECKED(ServerRuleInput::isUnchecked, ServerRuleOutcome::takeOut),
+    EJECTED(ServerRuleInput::isEjected, ServerRuleOutcome::takeOut),
+    FLAPPING(ServerRuleInput::isHeld, ServerRuleOutcome::takeOut),
+    DOWN(_ -> true, ServerRuleOutcome::takeOut),
     // Then each of these adjusts the pool, unless it has a primary.
     WEIGHTS(PoolWeights::byController),
     SLOW_START(PoolWeights::bySlowStart),
@@ -41,11 +41,11 @@ public enum ServerRule implements LowerCaseEnum {
 
     private static final List<ServerRule> IN_ORDER = List.of(values());
 
-    private final Predicate<Candidate> applies;
-    private final Function<Decision, ServerPlan> decides;
+    private final Predicate<ServerRuleInput> applies;
+    private final Function<ServerRuleOutcome, ServerPlan> decides;
     private final BiFunction<PoolFacts, List<ServerPlan>, List<ServerPlan>> adjusts;
 
-    ServerRule(Predicate<Candidate> applies, Function<Decision, ServerPlan> decides) {
+    ServerRule(Predicate<ServerRuleInput> applies, Function<ServerRuleOutcome, ServerPlan> decides) {
         this.applies = applies;
         this.decides = decides;
         this.adjusts = (_, servers) -> servers;
@@ -53,7 +53,7 @@ public enum ServerRule implements LowerCaseEnum {
 
     ServerRule(BiFunction<PoolFacts, List<ServerPlan>, List<ServerPlan>> adjusts) {
         this.applies = _ -> false;
-        this.decides = Decision::takeOut;
+        this.decides = ServerRuleOutcome::takeOut;
         this.adjusts = adjusts;
     }
 
@@ -70,11 +70,11 @@ public enum ServerRule implements LowerCaseEnum {
         return PoolWeights.inWholeNumbers(pool, servers);
     }
 
-    private static ServerPlan state(Candidate server) {
+    private static ServerPlan state(ServerRuleInput server) {
         ServerRule first = IN_ORDER.stream()
                 .filter(rule -> rule.applies.test(server))
                 .findFirst()
                 .orElseThrow();
-        return first.decides.apply(new Decision(server, first));
+        return first.decides.apply(new ServerRuleOutcome(server, first));
     }
 }

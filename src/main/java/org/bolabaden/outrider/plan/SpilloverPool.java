@@ -2,9 +2,9 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
@@ -15,21 +15,21 @@ import org.bolabaden.outrider.config.registry.values.Weight;
  *
  * @param servers this node first, and then all others, so that a further copy takes no reload
  */
-public record SpilloverPool(String name, RouteVariant variant, List<Server> servers) {
+public record SpilloverPool(String name, EntryPointForwarding variant, List<Server> servers) {
     private static final int TRICKLE = Weight.DEFAULT.value() / 20;
 
     /** A node's entry point, and its planned weight. */
-    public record Server(Forwarding.Target target, HopWeight share) {}
+    public record Server(NodeForwardingConfig.Target target, HopWeight share) {}
 
     /** Returns the service's pools, one for each scheme. A service that has not shared its visitors lately has none. */
-    public static Stream<SpilloverPool> of(ServicePlan plan, Forwarding forwarding) {
+    public static Stream<SpilloverPool> of(ServicePlan plan, NodeForwardingConfig forwarding) {
         ServiceName service = plan.service().name();
         if (!forwarding.waysBack().containsKey(service) || !plan.options().sharedLately()) {
             return Stream.empty();
         }
         return plan.service().route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() != RouteVariant.HopKind.HEADERS)
+                .filter(variant -> variant.hopKind() != EntryPointForwarding.HopKind.HEADERS)
                 .flatMap(variant -> forwarding.wayBack(service, variant.scheme()).stream()
                         .map(own -> new SpilloverPool(
                                 HopBackendNames.ofShare(service, variant.scheme()),
@@ -40,7 +40,7 @@ public record SpilloverPool(String name, RouteVariant variant, List<Server> serv
                                         .toList())));
     }
 
-    private static Stream<Server> others(ServicePlan plan, RouteVariant variant, Forwarding forwarding) {
+    private static Stream<Server> others(ServicePlan plan, EntryPointForwarding variant, NodeForwardingConfig forwarding) {
         return forwarding.listener().stream()
                 .flatMap(listener -> listener.targets().stream())
                 .filter(target -> target.scheme() == variant.scheme())

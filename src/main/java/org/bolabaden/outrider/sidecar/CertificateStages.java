@@ -2,7 +2,7 @@ package org.bolabaden.outrider.sidecar;
 
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.order.AccountProofs;
+import org.bolabaden.outrider.apply.certificates.order.AcmeAccountAuthenticator;
 import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
@@ -31,7 +31,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeCertifi
                 authorityClock);
         OrderStage orders = new OrderStage(
                 shared,
-                new AccountProofs(account -> peers.token()
+                new AcmeAccountAuthenticator(account -> peers.token()
                         .proofOfAccount(configuration.settings().peers().tokenFile(), account)),
                 () -> configuration.discovery().routing().planned(),
                 configuration.poller()::running,

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.peers.CheckSharingStage;
 import org.bolabaden.outrider.fleet.watch.RedundantCheckFilter;
 import org.bolabaden.outrider.health.followed.FallThresholdGuards;
-import org.bolabaden.outrider.health.followed.FollowedChecks;
+import org.bolabaden.outrider.health.followed.FollowedServerCheckFilter;
 import org.bolabaden.outrider.health.followed.HaproxyServerReport;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeMetrics;
@@ -39,7 +39,7 @@ record CheckStages(
         HealthCheckCounter counts,
         MixedRolePoolDetector replicas,
         StandbyFailureFilter standbys,
-        FollowedChecks followed,
+        FollowedServerCheckFilter followed,
         FallThresholdGuards falls) {
     /** Hands each result to the list of recent checks, to the counts, to the watch for replicas and to the health tracker. */
     private record Results(
@@ -86,7 +86,7 @@ record CheckStages(
                 port -> later.engine()
                         .probePatiently(port, port.check().schedule().timeout()),
                 new Results(falls, recent, counts, replicas));
-        FollowedChecks followed = new FollowedChecks(standbys, context.clock());
+        FollowedServerCheckFilter followed = new FollowedServerCheckFilter(standbys, context.clock());
         RedundantCheckFilter watch = new RedundantCheckFilter(
                 configuration.discovery(),
                 later::engine,

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.sidecar;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.proxyfiles.ProxyFiles;
 import org.bolabaden.outrider.config.distribution.DistributionStage;
 import org.bolabaden.outrider.config.distribution.editions.HarmfulEditGuard;
@@ -35,7 +35,7 @@ record ConfigurationStages(
         DistributionStage distribution,
         RegistryReplica replica,
         RegistryStage registry,
-        HaproxySource haproxy,
+        HaproxyBackendDiscovery haproxy,
         PeerStage peers,
         DrainStage drains,
         ProxyFiles files,
@@ -73,7 +73,7 @@ record ConfigurationStages(
                 clock,
                 new ClockJumpTracker(clock, System::nanoTime));
         ProxyFiles files = new ProxyFiles(events);
-        HaproxySource haproxy = new HaproxySource(registry::running);
+        HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(registry::running);
         RoutingStage.Inputs inputs = new RoutingStage.Inputs(
                 haproxy::running,
                 peers::facts,

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.jboss.logging.Logger;
 
 /**
@@ -31,12 +31,12 @@ final class HaproxyFeedback implements Stage, TrafficListener {
     private static final Duration DEADLINE = Duration.ofMillis(250);
     private static final Logger LOG = Logger.getLogger(HaproxyFeedback.class);
 
-    private final Supplier<Stages> stages;
+    private final Supplier<QueryableStages> stages;
     private final CheckStages checking;
     private final HaproxyMetrics metrics;
     private boolean stateRead;
 
-    HaproxyFeedback(Supplier<Stages> stages, CheckStages checking, HaproxyMetrics metrics) {
+    HaproxyFeedback(Supplier<QueryableStages> stages, CheckStages checking, HaproxyMetrics metrics) {
         this.stages = stages;
         this.checking = checking;
         this.metrics = metrics;

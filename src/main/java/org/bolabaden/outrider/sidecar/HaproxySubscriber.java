@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -17,9 +17,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class HaproxySubscriber {
-    private final Stages stages;
+    private final QueryableStages stages;
 
-    HaproxySubscriber(Stages stages) {
+    HaproxySubscriber(QueryableStages stages) {
         this.stages = stages;
     }
 

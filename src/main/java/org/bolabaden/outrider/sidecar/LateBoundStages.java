@@ -12,18 +12,18 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdictChange;
 import org.bolabaden.outrider.health.verdicts.CheckPacing;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 
 /**
  * The calls from a stage to stages that are made after it. A stage gets them in its constructor, and must not make them before all
  * stages exist.
  */
 final class LateBoundStages {
-    private final Supplier<Stages> stages;
+    private final Supplier<QueryableStages> stages;
     private final Supplier<CheckStages> checks;
     private final RunningStages running;
 
-    LateBoundStages(Supplier<Stages> stages, Supplier<CheckStages> checks, RunningStages running) {
+    LateBoundStages(Supplier<QueryableStages> stages, Supplier<CheckStages> checks, RunningStages running) {
         this.stages = stages;
         this.checks = checks;
         this.running = running;
@@ -98,7 +98,7 @@ final class LateBoundStages {
         checks.get().watch().heard();
     }
 
-    private Stages stages() {
+    private QueryableStages stages() {
         return stages.get();
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.bolabaden.outrider.config.registry.Stage;
-import org.bolabaden.outrider.support.files.RetriedWrite;
+import org.bolabaden.outrider.support.files.WriteRetryable;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.process.MappedPageReleaser;
 
@@ -31,13 +31,13 @@ final class PeriodicTask implements Stage {
     }
 
     /** Returns the chore that repeats failed writes until the disk takes them. It wakes no worker while no write has failed. */
-    static PeriodicTask retryWrites(Vertx vertx, List<RetriedWrite> writers) {
+    static PeriodicTask retryWrites(Vertx vertx, List<WriteRetryable> writers) {
         return new PeriodicTask(
                 vertx,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(2),
-                () -> writers.stream().anyMatch(RetriedWrite::hasFailedWrite),
-                () -> writers.forEach(RetriedWrite::retryFailedWrite));
+                () -> writers.stream().anyMatch(WriteRetryable::hasFailedWrite),
+                () -> writers.forEach(WriteRetryable::retryFailedWrite));
     }
 
     /**

@@ -3,16 +3,16 @@ package org.bolabaden.outrider.sidecar;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /** Hands each new plan to the writer of the small files beside the rendered ones. That writer has its own thread. */
 @ApplicationScoped
 class ProxyFilesSubscriber {
 
-    private final Stages stages;
+    private final QueryableStages stages;
 
-    ProxyFilesSubscriber(Stages stages) {
+    ProxyFilesSubscriber(QueryableStages stages) {
         this.stages = stages;
     }
 

@@ -31,10 +31,10 @@ import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** Sets up the {@link OutputUpdater} with the same checks for the sidecar and for commands. */
 public final class ProxyOutputs {
@@ -52,7 +52,7 @@ public final class ProxyOutputs {
             RenderMetrics metrics,
             HaproxyMetrics haproxy,
             LiveRouterPlanner traefik) {
-        Commands commands = new Commands();
+        ProcessRunner commands = new ProcessRunner();
         Optional<RuntimeApplier> applier = stage.map(HaproxyStage::applier);
         Reload reload = new HaproxyReload(
                 settings.haproxy().socket().map(RuntimeSocket::new),
@@ -74,7 +74,7 @@ public final class ProxyOutputs {
                 new Renderer(),
                 store(settings, events),
                 Map.of(
-                        Proxy.HAPROXY,
+                        ProxyKind.HAPROXY,
                         new HaproxyOutputCheck(
                                 List.of(
                                         new AuthScript(),
@@ -82,10 +82,10 @@ public final class ProxyOutputs {
                                         configurationCheck(settings, commands),
                                         new BindCheck(() -> worker(applier))),
                                 new RenderingContext(() -> worker(applier), events)),
-                        Proxy.TRAEFIK,
+                        ProxyKind.TRAEFIK,
                         new DynamicConfigurationCheck(traefik::dialect, traefik::named)),
                 Map.of(
-                        Proxy.HAPROXY,
+                        ProxyKind.HAPROXY,
                         stage.isPresent()
                                 ? new CounterSavingReload(reload, stage.get().requests())
                                 : reload),
@@ -119,12 +119,12 @@ public final class ProxyOutputs {
      * checked.
      */
     public static OutputUpdater forLint(NodeSettings settings, LiveRouterPlanner traefik) {
-        Commands commands = new Commands();
+        ProcessRunner commands = new ProcessRunner();
         ConfigurationCheck haproxy = configurationCheck(settings, commands);
-        Map<Proxy, OutputCheck> checks = new EnumMap<>(Proxy.class);
-        checks.put(Proxy.TRAEFIK, new DynamicConfigurationCheck(traefik::dialect, traefik::named));
+        Map<ProxyKind, OutputCheck> checks = new EnumMap<>(ProxyKind.class);
+        checks.put(ProxyKind.TRAEFIK, new DynamicConfigurationCheck(traefik::dialect, traefik::named));
         checks.put(
-                Proxy.HAPROXY,
+                ProxyKind.HAPROXY,
                 new HaproxyOutputCheck(
                         haproxy.possible()
                                 ? List.of(new AuthScript(), HaproxyCertificateDirectory.check(), haproxy)
@@ -148,7 +148,7 @@ public final class ProxyOutputs {
                 .findFirst();
     }
 
-    private static ConfigurationCheck configurationCheck(NodeSettings settings, Commands commands) {
+    private static ConfigurationCheck configurationCheck(NodeSettings settings, ProcessRunner commands) {
         return new ConfigurationCheck(
                 commands, ConfigurationCheck.DEFAULT_LIMIT, settings.haproxy().program());
     }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.EventLog;
 
 /**
@@ -37,7 +37,7 @@ record ProxyStages(
             PrimaryStage primaries,
             boolean upgraded,
             Optional<OtlpExport> otlp,
-            Supplier<Stages> stages) {
+            Supplier<QueryableStages> stages) {
         EventLog events = context.events();
         HaproxyMetrics haproxyMetrics = new HaproxyMetrics(context.meters(), plan -> {
             otlp.ifPresent(export -> export.proven(plan));

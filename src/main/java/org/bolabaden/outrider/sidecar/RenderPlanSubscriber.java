@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.render.OutputStage;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -15,9 +15,9 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class RenderPlanSubscriber {
-    private final Stages stages;
+    private final QueryableStages stages;
 
-    RenderPlanSubscriber(Stages stages) {
+    RenderPlanSubscriber(QueryableStages stages) {
         this.stages = stages;
     }
 

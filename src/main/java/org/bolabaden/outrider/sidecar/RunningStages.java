@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.KnownNodes;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.report.notify.send.NotificationStage;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.Event;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.support.observe.Heartbeat;
 
 /** Starts and stops the stages in order, and gives them each new configuration. Thread-safe. */
 final class RunningStages {
-    private final Supplier<Stages> stages;
+    private final Supplier<QueryableStages> stages;
     private final NotificationStage notifications;
     private final List<Stage> all = new CopyOnWriteArrayList<>();
     private final AtomicBoolean plannedAsRemoved = new AtomicBoolean();
@@ -34,7 +34,7 @@ final class RunningStages {
     private Optional<Configuration> followed = Optional.empty();
 
     /** @param stages supplies the stages, which are made later because some of them call this object */
-    RunningStages(Supplier<Stages> stages, NotificationStage notifications) {
+    RunningStages(Supplier<QueryableStages> stages, NotificationStage notifications) {
         this.stages = stages;
         this.notifications = notifications;
     }
@@ -44,7 +44,7 @@ final class RunningStages {
         all.addAll(inOrder);
     }
 
-    private Stages stages() {
+    private QueryableStages stages() {
         return stages.get();
     }
 

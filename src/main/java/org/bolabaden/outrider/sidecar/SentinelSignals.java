@@ -2,8 +2,8 @@ package org.bolabaden.outrider.sidecar;
 
 import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
 /**
@@ -12,16 +12,16 @@ import org.eclipse.microprofile.reactive.messaging.Incoming;
  */
 @ApplicationScoped
 class SentinelSignals {
-    private final Stages stages;
+    private final QueryableStages stages;
 
-    SentinelSignals(Stages stages) {
+    SentinelSignals(QueryableStages stages) {
         this.stages = stages;
     }
 
     // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
     @Incoming("sentinel-signals")
     @NonBlocking
-    void heard(ServiceUpdate signal) {
+    void heard(PrimarySignalMessage signal) {
         stages.primaries().heard(signal);
     }
 }

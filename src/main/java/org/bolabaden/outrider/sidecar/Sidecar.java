@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.report.api.Listener;
 import org.bolabaden.outrider.report.api.agent.AgentCheck;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.LibraryLog;
 import org.bolabaden.outrider.support.systemd.SystemdNotify;
 
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.systemd.SystemdNotify;
 class Sidecar {
     private final RunningStages running;
     private final PlanLoop planning;
-    private final Stages stages;
+    private final QueryableStages stages;
     private final Vertx web;
     private final Vertx vertx;
     private final MeterRegistry meters;
@@ -33,7 +33,7 @@ class Sidecar {
 
     Sidecar(
             SidecarWiring wiring,
-            Stages stages,
+            QueryableStages stages,
             Vertx web,
             @Identifier(StageEventLoop.NAME) Vertx vertx,
             MeterRegistry meters,

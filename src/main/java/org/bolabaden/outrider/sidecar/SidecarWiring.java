@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.certificates.order.OrderStage;
 import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.apply.haproxy.HaproxyStage;
 import org.bolabaden.outrider.apply.haproxy.follow.FollowStage;
-import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.apply.haproxy.sync.UpgradeDetector;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
 import org.bolabaden.outrider.config.distribution.editions.RegistryReplicationStage;
@@ -36,14 +36,14 @@ import org.bolabaden.outrider.fleet.peers.EncryptedPeerFetcher;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.fleet.routing.saved.RestoredNames;
-import org.bolabaden.outrider.fleet.traefik.RouterCounts;
+import org.bolabaden.outrider.fleet.traefik.RouterRequestCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.health.outliers.OutlierStage;
 import org.bolabaden.outrider.health.outliers.SaturatedCopies;
 import org.bolabaden.outrider.health.sentinel.PrimaryStage;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
@@ -56,12 +56,12 @@ import org.bolabaden.outrider.report.history.HistoryStage;
 import org.bolabaden.outrider.report.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.NotificationStage;
-import org.bolabaden.outrider.report.notify.send.PeerLink;
+import org.bolabaden.outrider.report.notify.send.PeerDeliverySync;
 import org.bolabaden.outrider.report.notify.send.UncleanStop;
 import org.bolabaden.outrider.report.otlp.OtlpExport;
 import org.bolabaden.outrider.report.stages.FailingComponents;
 import org.bolabaden.outrider.report.stages.OperatorActions;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.stages.TraefikSessions;
 import org.bolabaden.outrider.report.stages.UnrenderedServices;
 import org.bolabaden.outrider.report.stages.VerdictStage;
@@ -81,7 +81,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 /** Makes the stages, group by group, and puts them in order for {@link RunningStages}. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
-    private final Stages stages;
+    private final QueryableStages stages;
     private final CheckStages checks;
     private final PlanLoop planning;
     private final RunningStages running;
@@ -128,7 +128,7 @@ class SidecarWiring {
                 new PrimaryStage(sentinels, settings.stateDir(), checks.addresses(), planner::replan, events, clock);
         ProxyStages proxies = ProxyStages.of(context, configuration, checks, primaries, upgraded, otlp, this::stages);
         CertificateStages certificates = CertificateStages.of(context, configuration, proxies.haproxy(), later);
-        stages = new Stages(
+        stages = new QueryableStages(
                 version,
                 clock.instant(),
                 events,
@@ -193,7 +193,7 @@ class SidecarWiring {
         StageMetrics.register(stages, checks.engine(), meters);
         series = StageMetrics.series(stages, proxies.traefikMetrics());
         running.addAll(inOrder(context, configuration, proxies.feedback(), certificates.orders()));
-        notifications.shareWith(new PeerLink(stages.peers()::fleet, stages.peers()::publishSoon));
+        notifications.shareWith(new PeerDeliverySync(stages.peers()::fleet, stages.peers()::publishSoon));
         notifications.resume(stages.history().openCauses());
         running.addAll(List.of(new UncleanStop(settings.stateDir(), notifications::tell)));
     }
@@ -234,14 +234,14 @@ class SidecarWiring {
                         checks.health(),
                         service -> proxies.haproxy()
                                 .map(stage -> stage.balancing(service))
-                                .orElse(Balancing.BY_REGISTRY),
+                                .orElse(PoolBalancingConfig.BY_REGISTRY),
                         () -> proxies.haproxy().flatMap(HaproxyStage::responses),
                         proxies.traefikMetrics()::responses,
                         proxies.traefikMetrics()::readSoon,
                         () -> poller.running()
                                 .map(traefik -> traefik.http().countedServices())
                                 .orElse(Map.of()),
-                        new RouterCounts(proxies.traefikMetrics(), poller),
+                        new RouterRequestCounts(proxies.traefikMetrics(), poller),
                         () -> configuration
                                 .discovery()
                                 .routing()
@@ -281,7 +281,7 @@ class SidecarWiring {
     }
 
     /** In a file of the built-in templates, HAProxy's checks know nothing that Outrider's do not. */
-    private Optional<Stage> following(StageContext context, HaproxySource source, HaproxyFeedback feedback) {
+    private Optional<Stage> following(StageContext context, HaproxyBackendDiscovery source, HaproxyFeedback feedback) {
         FollowStage.Followers followers = new FollowStage.Followers(
                 found -> running.followHaproxy(() -> feedback.adopt(found)), checks::reported);
         return stages.haproxy()
@@ -363,7 +363,7 @@ class SidecarWiring {
 
     @Produces
     @Singleton
-    Stages stages() {
+    QueryableStages stages() {
         return stages;
     }
 

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.plan.PlanMetrics;
 import org.bolabaden.outrider.report.notify.VerdictMetrics;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ProcessMetrics;
@@ -28,7 +28,7 @@ final class StageMetrics {
      * Returns the metric series of backends and services. They are too many to keep as meters, so they are written at
      * each scrape.
      */
-    static List<MetricsWriter.Source> series(Stages stages, TraefikMetrics traefik) {
+    static List<MetricsWriter.Source> series(QueryableStages stages, TraefikMetrics traefik) {
         return Stream.concat(
                         stages.haproxy().stream().map(haproxy -> haproxy.series(stages::plan)),
                         Stream.of(
@@ -41,7 +41,7 @@ final class StageMetrics {
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
     static SampledMeters sampled(
-            Stages stages, TraefikMetrics traefik, OrderStage orders, LatestVerdict verdict, MeterRegistry registry) {
+            QueryableStages stages, TraefikMetrics traefik, OrderStage orders, LatestVerdict verdict, MeterRegistry registry) {
         SampledMeters meters = new SampledMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
@@ -59,7 +59,7 @@ final class StageMetrics {
     }
 
     /** Registers the meters that always exist. */
-    static void register(Stages stages, ProbeEngine engine, MeterRegistry meters) {
+    static void register(QueryableStages stages, ProbeEngine engine, MeterRegistry meters) {
         RegistryMetrics.register(stages.registry(), meters);
         Gauge.builder(
                         "outrider.isolated",

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -25,9 +25,9 @@ final class ThreadWatchdog implements AutoCloseable {
     private static final Duration OWN = Duration.ofSeconds(10);
     private static final String PROBE_LOOP = "probe";
 
-    private final Stages stages;
+    private final QueryableStages stages;
     private final List<EventLoop> loops;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final FaultTracker<String> reported = new FaultTracker<>();
     private volatile Map<String, String> stuck = Map.of();
 
@@ -65,12 +65,12 @@ final class ThreadWatchdog implements AutoCloseable {
      *
      * @param loops the event loops, each by the name under which it is reported when stuck
      */
-    ThreadWatchdog(Stages stages, Map<String, Vertx> loops) {
+    ThreadWatchdog(QueryableStages stages, Map<String, Vertx> loops) {
         this.stages = stages;
         this.loops = loops.entrySet().stream()
                 .map(loop -> new EventLoop(loop.getKey(), loop.getValue()))
                 .toList();
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "watchdog",
                 OWN,
                 PACE,

@@ -26,11 +26,11 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
-import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -61,7 +61,7 @@ final class CaseNode {
     private final CaseFacts facts;
     private final SimulatedTraefikBeside routers = new SimulatedTraefikBeside();
     private Map<BackendId, BackendHealth> health = Map.of();
-    private Routing routing;
+    private RoutingDecision routing;
     private Plan plan;
     private long readings;
 
@@ -81,10 +81,10 @@ final class CaseNode {
 
     void turn(List<CaseNode> others, Instant now) throws IOException {
         CasePeers peers = new CasePeers(others, facts.dead);
-        Map<CopyState.Of, CopyState> checked = CopyHealthSource.of(
+        Map<CopyEligibility.Of, CopyEligibility> checked = CopyHealthSource.of(
                 routing, id -> Optional.ofNullable(health.get(id)).map(BackendHealth::verdict), facts.drains, now);
         routing = FleetRouting.decide(
-                new FleetFacts(
+                new FleetRoutingInput(
                         files,
                         own(),
                         peers.reports(),
@@ -109,10 +109,10 @@ final class CaseNode {
         plan = new Plan(0, pools.services(), pools.forwarding(), routing.planned(), pools.closed());
     }
 
-    private FleetFacts.OwnNode own() throws IOException {
+    private FleetRoutingInput.OwnNode own() throws IOException {
         ArrayNode listed = JsonNodeFactory.instance.arrayNode();
         facts.containersOn(name).forEach(container -> listed.add(container.inDocker()));
-        return new FleetFacts.OwnNode(
+        return new FleetRoutingInput.OwnNode(
                 Optional.of(TraefikPollResult.of(
                         ++readings, traefik(), VERSION, TraefikPoller.edge(files), files.settings(), () -> false)),
                 Optional.of(SimulatedDocker.listed(listed)),
@@ -178,7 +178,7 @@ final class CaseNode {
         return files.registry().nodes().get(name).address().orElseThrow();
     }
 
-    Routing routing() {
+    RoutingDecision routing() {
         return routing;
     }
 

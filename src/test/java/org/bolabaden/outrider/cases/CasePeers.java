@@ -18,9 +18,9 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
-import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What a node of a case knows of the others. Every link works, and a dead node's last report stays. */
@@ -37,25 +37,25 @@ record CasePeers(List<CaseNode> all, Map<NodeName, Instant> dead) {
                 .filter(name -> !dead.containsKey(name))
                 .collect(Collectors.toSet());
         return new LatestPeerReports(
-                        part(OwnReport::offers),
-                        part(OwnReport::containers),
-                        part(OwnReport::ages),
-                        part(OwnReport::gone),
+                        part(LocalRoutingReport::offers),
+                        part(LocalRoutingReport::containers),
+                        part(LocalRoutingReport::ages),
+                        part(LocalRoutingReport::gone),
                         dead.keySet())
                 .with(new PeerHolderReports(part(report -> Optional.of(report.holders())), answering, Set.of()));
     }
 
-    private <T> Map<NodeName, T> part(Function<OwnReport, T> of) {
+    private <T> Map<NodeName, T> part(Function<LocalRoutingReport, T> of) {
         Map<NodeName, T> parts = new TreeMap<>();
         all.forEach(peer -> parts.put(peer.name, of.apply(peer.routing().report())));
         return parts;
     }
 
-    FleetFacts.LinkFacts links() {
+    FleetRoutingInput.LinkFacts links() {
         Map<NodeEntryPoint, HopProbeResult> tests = new HashMap<>();
         all.forEach(peer -> tests.put(
                 new NodeEntryPoint(peer.name, EdgeScheme.HTTPS), new HopProbeResult(edge(peer), true, true, true)));
-        return new FleetFacts.LinkFacts(
+        return new FleetRoutingInput.LinkFacts(
                 new KnownHops("the-key-of-this-node", Map.of(), tests, "", tests.keySet(), Map.of()),
                 NodeLinkReport.WHOLE,
                 dead);

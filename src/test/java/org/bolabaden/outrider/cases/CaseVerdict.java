@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
-import org.bolabaden.outrider.fleet.routing.WantedServices;
+import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.EventSilences;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.DetectedCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
@@ -61,7 +61,7 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
 
     private NodeState state(TraefikConfig written) {
         Configuration running = node.routing().running();
-        Plan plan = WantedServices.of(node.plan());
+        Plan plan = DesiredServicesView.of(node.plan());
         List<RouteEvidence> ways = new SimulatedWays()
                 .watch(
                         new PlanUpdate(node.plan(), running, false, false, now, 0),
@@ -108,16 +108,16 @@ record CaseVerdict(CaseNode node, Collection<CaseNode> fleet, CaseFacts facts, I
                 facts.drains.ofNode(name::equals));
     }
 
-    private Findings findings(Plan plan) {
+    private DetectedCauses findings(Plan plan) {
         if (node.routing().discovered().isEmpty()) {
-            return Findings.NONE;
+            return DetectedCauses.NONE;
         }
         List<VerdictInput.OfName> labels = fleet.stream()
                 .flatMap(owner -> SimulatedDecisions.labelFaults(owner.routing()).stream()
                         .map(fault ->
                                 new VerdictInput.OfName(fault, owner.name.value(), servicesAt(fault.host(), plan))))
                 .toList();
-        return new Findings(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
+        return new DetectedCauses(SimulatedDecisions.findings(node.routing(), now), labels, Map.of());
     }
 
     private static List<String> servicesAt(String host, Plan plan) {

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.process.Programs;
 
 /** Renders what was accepted by the built-in templates, and has a real HAProxy read a part of it. */
@@ -26,7 +26,7 @@ public final class Checks {
     private static final Path AUTH_SCRIPT = Path.of("src/main/resources/templates/outrider-auth.lua");
 
     private final Path directory;
-    private final Commands commands = new Commands();
+    private final ProcessRunner commands = new ProcessRunner();
 
     /**
      * Makes them.
@@ -63,11 +63,11 @@ public final class Checks {
         Path tcpFile = Files.writeString(directory.resolve("tcp.cfg"), tcp);
         Path httpFile = Files.writeString(directory.resolve("http.cfg"), http);
         Files.copy(AUTH_SCRIPT, directory.resolve(AUTH_SCRIPT.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-        Commands.Result result = commands.run(
+        ProcessRunner.Result result = commands.run(
                 List.of("haproxy", "-c", "-f", tcpFile.toString(), "-f", httpFile.toString()),
                 Map.of("PATH", Programs.path()),
                 Duration.ofSeconds(30));
-        if (!(result instanceof Commands.Result.Ended ended) || ended.exit() != 0) {
+        if (!(result instanceof ProcessRunner.Result.Ended ended) || ended.exit() != 0) {
             throw new IllegalStateException("HAProxy refuses what was accepted: " + result);
         }
     }

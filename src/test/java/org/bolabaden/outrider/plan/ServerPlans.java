@@ -13,7 +13,7 @@ public final class ServerPlans {
 
     public static ServerPlan of(
             Backend backend, Admin admin, Weight weight, Role role, Optional<InetAddress> address, String reason) {
-        return of(backend, admin, weight, role, address, reason, ServerHandling.PLAIN);
+        return of(backend, admin, weight, role, address, reason, ServerApplyOptions.PLAIN);
     }
 
     public static ServerPlan of(
@@ -23,7 +23,7 @@ public final class ServerPlans {
             Role role,
             Optional<InetAddress> address,
             String reason,
-            ServerHandling handling) {
+            ServerApplyOptions handling) {
         ServerRule rule =
                 switch (admin) {
                     case READY -> ServerRule.HEALTHY;

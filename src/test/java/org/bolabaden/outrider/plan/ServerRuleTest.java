@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict.Status;
 import org.bolabaden.outrider.health.verdicts.DecidingRule;
 import org.bolabaden.outrider.health.verdicts.Evidence;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +39,7 @@ class ServerRuleTest {
                 new Situation().with(ONE, judged(status, verdict, 0)).up(TWO).server(ONE);
 
         assertThat(server.rule()).isEqualTo(rule);
-        assertThat(server.handling()).isEqualTo(new ServerHandling(order, keptIfLast, status == Status.ABSENT, false));
+        assertThat(server.handling()).isEqualTo(new ServerApplyOptions(order, keptIfLast, status == Status.ABSENT, false));
     }
 
     @ParameterizedTest
@@ -83,7 +83,7 @@ class ServerRuleTest {
                 .with(ONE, judged(Status.DOWN, DecidingRule.NEVER_PASSED, 0))
                 .down(TWO);
 
-        assertThat(alone.server(ONE).handling()).isEqualTo(ServerHandling.of(Order.SERVE_AS_IF_UP));
+        assertThat(alone.server(ONE).handling()).isEqualTo(ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
         assertThat(alone.drained(new DrainTarget.OfNode(ONE.node()), true)
                         .server(ONE)
                         .serving())
@@ -102,7 +102,7 @@ class ServerRuleTest {
                         .keptIfLast())
                 .isTrue();
         assertThat(new Situation().up(ONE, TWO).drained(node, true).server(ONE).handling())
-                .isEqualTo(ServerHandling.PLAIN);
+                .isEqualTo(ServerApplyOptions.PLAIN);
     }
 
     @Test
@@ -116,6 +116,6 @@ class ServerRuleTest {
                         .with(ONE, BackendSnapshot.of(forbidden))
                         .server(ONE)
                         .handling())
-                .isEqualTo(ServerHandling.of(Order.BLOCK));
+                .isEqualTo(ServerApplyOptions.of(Order.BLOCK));
     }
 }

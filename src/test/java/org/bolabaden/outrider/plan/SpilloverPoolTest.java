@@ -10,9 +10,9 @@ import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpilloverPoolTest {
     private static final Service SHOP = DiscoveredServices.of("shop.example.org")
-            .by(RouteVariant.HopKind.PROXY)
+            .by(EntryPointForwarding.HopKind.PROXY)
             .here("node1", "https://10.8.0.1")
             .at("node2", "https://10.8.0.2")
             .build();
@@ -43,7 +43,7 @@ class SpilloverPoolTest {
                 Map.of(),
                 false,
                 new PoolOptions(true, true, true, false, false, false, false));
-        Forwarding.Listener hop = new Forwarding.Listener(
+        NodeForwardingConfig.Listener hop = new NodeForwardingConfig.Listener(
                 new Endpoint("127.0.0.1", 1),
                 "key",
                 Optional.empty(),
@@ -51,7 +51,7 @@ class SpilloverPoolTest {
                 List.of(node(2)),
                 List.of(),
                 List.of());
-        Forwarding forwarding = new Forwarding(
+        NodeForwardingConfig forwarding = new NodeForwardingConfig(
                         Optional.of(hop), List.of(), List.of(), "", EntryPoints.UNKNOWN, HopSecrets.NONE)
                 .withWaysBack(Map.of(SHOP.name(), List.of(node(1))));
 
@@ -60,8 +60,8 @@ class SpilloverPoolTest {
                 .containsExactly(100, inHaproxy);
     }
 
-    private static Forwarding.Target node(int number) {
+    private static NodeForwardingConfig.Target node(int number) {
         URI edge = URI.create("https://10.8.0." + number);
-        return new Forwarding.Target(new NodeName("node" + number), EdgeScheme.HTTPS, edge, Endpoint.of(edge));
+        return new NodeForwardingConfig.Target(new NodeName("node" + number), EdgeScheme.HTTPS, edge, Endpoint.of(edge));
     }
 }

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.HopsFile;
-import org.bolabaden.outrider.fleet.gone.GoneFile;
+import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.peers.PeerFile;
 import org.bolabaden.outrider.fleet.peers.Peers;
@@ -99,7 +99,7 @@ class StoredStateTest {
     @Test
     void goneAndForgottenNamesAreWrittenBackUnchanged() throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "gone.json", scratch, (from, to) -> GoneFile.write(to, GoneFile.read(from)));
+                "gone.json", scratch, (from, to) -> GoneNamesFile.write(to, GoneNamesFile.read(from)));
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.running.RegistryHistory;
 import org.bolabaden.outrider.config.registry.running.RegistryStage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -59,7 +59,7 @@ import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.Planner;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * A sidecar as {@code SidecarWiring} composes it, from the product's own classes, in a world that is simulated: what is on threads
@@ -80,7 +80,7 @@ public final class SimulatedSidecar {
     private final HealthEvents verdictEvents = new HealthEvents();
     private final SimulatedDriver driver;
     private final SimulatedProbes probes;
-    private final Commands commands = new Commands();
+    private final ProcessRunner commands = new ProcessRunner();
     private final OutputUpdater outputs;
     private final Planner maker;
     private final SimulatedLoop applying;
@@ -142,8 +142,8 @@ public final class SimulatedSidecar {
                 settings.stateDir().resolve("outputs"),
                 machine.has(Mistake.WRITES_UNVALIDATED)
                         ? Map.of()
-                        : Map.of(Proxy.HAPROXY, (OutputCheck) machine::judge),
-                Map.of(Proxy.HAPROXY, driver.reload()),
+                        : Map.of(ProxyKind.HAPROXY, (OutputCheck) machine::judge),
+                Map.of(ProxyKind.HAPROXY, driver.reload()),
                 commands,
                 machine,
                 machine.clock());

@@ -31,11 +31,11 @@ final class CertificateDeployer {
     private final Optional<Path> haproxy;
     private final Optional<RuntimeSocket> socket;
     private final Supplier<Optional<Long>> worker;
-    private List<KeyedCertificate> written = List.of();
+    private List<CertificateWithKey> written = List.of();
     private Deadline nextComparison = Deadline.now();
     private Optional<Told> told = Optional.empty();
 
-    private record Told(List<KeyedCertificate> certificates, long worker) {}
+    private record Told(List<CertificateWithKey> certificates, long worker) {}
 
     /**
      * Creates the delivery without writing anything.
@@ -55,7 +55,7 @@ final class CertificateDeployer {
     }
 
     /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
-    List<CertificateFault> deliver(List<KeyedCertificate> certificates) {
+    List<CertificateFault> deliver(List<CertificateWithKey> certificates) {
         List<CertificateFault> faults = new ArrayList<>();
         if (!certificates.equals(written) || nextComparison.hasPassed()) {
             traefikOutput
@@ -63,12 +63,12 @@ final class CertificateDeployer {
                             "Traefik",
                             CertificatePaths.traefikFileBeside(rendered),
                             () -> files.keepForTraefik(
-                                    rendered, CertificateText.forProxies(certificates), traefikPort)))
+                                    rendered, PemBundleCodec.forProxies(certificates), traefikPort)))
                     .ifPresent(faults::add);
             haproxy.flatMap(place -> write(
                             "HAProxy",
                             place,
-                            () -> files.keepForHaproxy(place, CertificateText.forProxies(certificates))))
+                            () -> files.keepForHaproxy(place, PemBundleCodec.forProxies(certificates))))
                     .ifPresent(faults::add);
             written = certificates;
             nextComparison = faults.isEmpty() ? Deadline.after(COMPARE_AGAIN) : Deadline.now();
@@ -90,7 +90,7 @@ final class CertificateDeployer {
         }
     }
 
-    private Optional<CertificateFault> updateHaproxy(List<KeyedCertificate> certificates) {
+    private Optional<CertificateFault> updateHaproxy(List<CertificateWithKey> certificates) {
         Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
         if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
             return Optional.empty();

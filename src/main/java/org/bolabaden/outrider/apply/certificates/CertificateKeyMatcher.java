@@ -36,7 +36,7 @@ final class CertificateKeyMatcher {
 
     private final Map<Path, PemText> files;
     private final CertificateOrigin origin;
-    private final Map<KeyedCertificate, Path> found = new LinkedHashMap<>();
+    private final Map<CertificateWithKey, Path> found = new LinkedHashMap<>();
     private final Set<PrivateKey> paired = new HashSet<>();
     private final Map<Path, String> refused = new TreeMap<>();
 
@@ -53,12 +53,12 @@ final class CertificateKeyMatcher {
                 .forEach(leaf -> pair(file, leaf, now)));
     }
 
-    List<KeyedCertificate> found() {
+    List<CertificateWithKey> found() {
         return List.copyOf(found.keySet());
     }
 
     /** Returns the file in which one of {@link #found} stands. */
-    Path fileOf(KeyedCertificate one) {
+    Path fileOf(CertificateWithKey one) {
         return Objects.requireNonNull(found.get(one));
     }
 
@@ -102,7 +102,7 @@ final class CertificateKeyMatcher {
             List<X509Certificate> chain =
                     chain(file, leaf, other -> Objects.equals(other.getParent(), file.getParent()));
             found.put(
-                    KeyedCertificate.of(chain.size() > 1 ? chain : chain(file, leaf, anywhere -> true), key, origin),
+                    CertificateWithKey.of(chain.size() > 1 ? chain : chain(file, leaf, anywhere -> true), key, origin),
                     file);
         } catch (UnusableCertificateException unusable) {
             if (leaf.getNotAfter().toInstant().isAfter(now)) {

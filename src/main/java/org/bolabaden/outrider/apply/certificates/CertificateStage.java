@@ -125,7 +125,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         return held().stream()
                 .filter(one -> one.facts().fingerprint().equals(fingerprint))
                 .findFirst()
-                .map(CertificateText::write);
+                .map(PemBundleCodec::write);
     }
 
     /** Called when a peer's report or reachability has changed. It never blocks. */
@@ -140,7 +140,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     }
 
     @Override
-    public List<KeyedCertificate> held() {
+    public List<CertificateWithKey> held() {
         return running.map(now -> now.held().all()).orElse(List.of());
     }
 
@@ -150,7 +150,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     }
 
     @Override
-    public boolean add(KeyedCertificate certificate) {
+    public boolean add(CertificateWithKey certificate) {
         running.ifPresent(now -> {
             now.held().take(certificate, context.clock().instant());
             now.keeper().wake();

@@ -31,9 +31,9 @@ final class CertificateStore {
     private final Path directory;
     private final EventSink events;
     private final StateWriter disk;
-    private final SortedMap<CertificateDomains, KeyedCertificate> held = new TreeMap<>();
+    private final SortedMap<CertificateDomains, CertificateWithKey> held = new TreeMap<>();
     private final Set<CertificateDomains> unsaved = new TreeSet<>();
-    private volatile List<KeyedCertificate> all = List.of();
+    private volatile List<CertificateWithKey> all = List.of();
 
     /**
      * Reads the saved certificates from disk.
@@ -63,8 +63,8 @@ final class CertificateStore {
                     whole &= !file.toString().endsWith(".pem") || load(file, now);
                 }
             } else if (Files.exists(place)) {
-                List<KeyedCertificate> found =
-                        CertificateText.read(Files.readString(place, StandardCharsets.ISO_8859_1));
+                List<CertificateWithKey> found =
+                        PemBundleCodec.read(Files.readString(place, StandardCharsets.ISO_8859_1));
                 found.forEach(one -> put(one, now));
                 whole = !found.isEmpty();
             }
@@ -83,24 +83,24 @@ final class CertificateStore {
     }
 
     /** Returns all certificates, sorted by their names. */
-    List<KeyedCertificate> all() {
+    List<CertificateWithKey> all() {
         return all;
     }
 
     List<CertificateFacts> facts() {
-        return all.stream().map(KeyedCertificate::facts).toList();
+        return all.stream().map(CertificateWithKey::facts).toList();
     }
 
     /** Returns whether the offered certificate would be accepted: it is for new names, or better than the one held. */
     synchronized boolean wants(CertificateFacts offered, Instant now) {
-        KeyedCertificate present = held.get(offered.names());
+        CertificateWithKey present = held.get(offered.names());
         return present == null
                 ? held.size() < CertificateReport.MAX_HELD
                 : CertificateRanking.at(now).compare(offered, present.facts()) > 0;
     }
 
     /** Takes the certificate if it beats the one that is held, and returns whether it did. */
-    synchronized boolean take(KeyedCertificate certificate, Instant now) {
+    synchronized boolean take(CertificateWithKey certificate, Instant now) {
         if (!put(certificate, now)) {
             return false;
         }
@@ -111,7 +111,7 @@ final class CertificateStore {
         return true;
     }
 
-    private synchronized boolean put(KeyedCertificate certificate, Instant now) {
+    private synchronized boolean put(CertificateWithKey certificate, Instant now) {
         boolean wanted = wants(certificate.facts(), now);
         if (wanted) {
             held.put(certificate.facts().names(), certificate);
@@ -140,12 +140,12 @@ final class CertificateStore {
     private void writeUnsaved() throws IOException {
         DurableDirectory.makePrivate(directory);
         for (CertificateDomains names : unsaved) {
-            Path file = directory.resolve(CertificateText.fileName(names));
-            KeyedCertificate certificate = held.get(names);
+            Path file = directory.resolve(PemBundleCodec.fileName(names));
+            CertificateWithKey certificate = held.get(names);
             if (certificate == null) {
                 Files.deleteIfExists(file);
             } else {
-                AtomicFile.replace(file, CertificateText.write(certificate).getBytes(StandardCharsets.US_ASCII));
+                AtomicFile.replace(file, PemBundleCodec.write(certificate).getBytes(StandardCharsets.US_ASCII));
             }
         }
     }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificatePeers;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /** The thread that imports, fetches and delivers certificates, for one set of settings. */
 final class CertificateSyncWorker implements AutoCloseable {
@@ -33,7 +33,7 @@ final class CertificateSyncWorker implements AutoCloseable {
     private final Optional<ImportDirectory> imports;
     private final PeerCertificateFetcher fetches;
     private final CertificateDeployer delivery;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private List<CertificateFacts> announced = List.of();
 
     /**
@@ -63,7 +63,7 @@ final class CertificateSyncWorker implements AutoCloseable {
         this.fetches = new PeerCertificateFetcher(context.peers(), held);
         this.delivery = new CertificateDeployer(settings, context.files(), context.haproxyWorker());
         // Report only the exception's class and location, because a library's message could quote a key.
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "certificates",
                 LONGEST_TURN,
                 PAUSE,
@@ -94,8 +94,8 @@ final class CertificateSyncWorker implements AutoCloseable {
     }
 
     private List<CertificateFault> deliver(Instant now) {
-        List<KeyedCertificate> all = held.all();
-        List<CertificateFacts> facts = all.stream().map(KeyedCertificate::facts).toList();
+        List<CertificateWithKey> all = held.all();
+        List<CertificateFacts> facts = all.stream().map(CertificateWithKey::facts).toList();
         List<CertificateFault> faults = delivery.deliver(all.stream()
                 .filter(one -> CertificateChoice.isServed(one.facts(), facts, now))
                 .toList());

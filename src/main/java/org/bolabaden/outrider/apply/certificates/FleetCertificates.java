@@ -6,7 +6,7 @@ import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 /** The certificates of the fleet, as the orderer uses them. Implementations are thread-safe. */
 public interface FleetCertificates {
     /** The one certificate that this node holds for each set of names, expired ones included. */
-    List<KeyedCertificate> held();
+    List<CertificateWithKey> held();
 
     /** Returns all configured peers, each with its last report. */
     List<PeerCertificates> peers();
@@ -17,7 +17,7 @@ public interface FleetCertificates {
      *
      * @return whether the certificate is held now
      */
-    boolean add(KeyedCertificate certificate);
+    boolean add(CertificateWithKey certificate);
 
     /**
      * Sets the state of this node's orders that is reported to its peers.

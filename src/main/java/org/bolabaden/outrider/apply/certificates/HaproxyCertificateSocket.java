@@ -32,7 +32,7 @@ final class HaproxyCertificateSocket {
      * Updates HAProxy's certificates. It does nothing while HAProxy's configuration does not name the directory;
      * HAProxy reads the directory when it loads one that does.
      */
-    void follow(List<KeyedCertificate> certificates) throws IOException {
+    void follow(List<CertificateWithKey> certificates) throws IOException {
         if (!lines("show ssl crt-list").contains(directory.toString())) {
             return;
         }
@@ -46,9 +46,9 @@ final class HaproxyCertificateSocket {
         }
         Set<String> unwanted = new TreeSet<>(loaded);
         unwanted.removeIf(file -> !file.startsWith(ours));
-        for (KeyedCertificate certificate : certificates) {
+        for (CertificateWithKey certificate : certificates) {
             String file = directory
-                    .resolve(CertificateText.fileName(certificate.facts().names()))
+                    .resolve(PemBundleCodec.fileName(certificate.facts().names()))
                     .toString();
             unwanted.remove(file);
             put(certificate, word(file), loaded.contains(file), bound.contains(file));
@@ -61,7 +61,7 @@ final class HaproxyCertificateSocket {
         }
     }
 
-    private void put(KeyedCertificate certificate, String file, boolean loaded, boolean bound) throws IOException {
+    private void put(CertificateWithKey certificate, String file, boolean loaded, boolean bound) throws IOException {
         if (!loaded) {
             expect("New empty certificate store", "new ssl cert " + file);
         }
@@ -75,7 +75,7 @@ final class HaproxyCertificateSocket {
     }
 
     /** Compares certificates by SHA-1, the only fingerprint that HAProxy shows. */
-    private static boolean isSame(KeyedCertificate certificate, List<String> shown) {
+    private static boolean isSame(CertificateWithKey certificate, List<String> shown) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1")
                     .digest(certificate.chain().getFirst().getEncoded());

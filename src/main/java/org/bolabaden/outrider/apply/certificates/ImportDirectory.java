@@ -33,7 +33,7 @@ final class ImportDirectory {
     private final List<Path> caFiles;
     private Optional<ImportFiles> seen = Optional.empty();
     private Optional<ImportFiles> read = Optional.empty();
-    private Map<KeyedCertificate, Path> found = Map.of();
+    private Map<CertificateWithKey, Path> found = Map.of();
     private List<CertificateFault> faults = List.of();
     private List<CertificateFault> early = List.of();
 
@@ -49,7 +49,7 @@ final class ImportDirectory {
     }
 
     /** Scans the directory and returns its certificates, except those that are not valid yet. */
-    List<KeyedCertificate> look(Instant now) {
+    List<CertificateWithKey> look(Instant now) {
         ImportFiles files = ImportFiles.in(directory);
         if (seen.map(ImportFiles::expected).equals(Optional.of(files.expected())) && !read.equals(Optional.of(files))) {
             read(files, now);

@@ -38,7 +38,7 @@ record IncompleteImports(Path top, Map<Path, PemText> files, CertificateKeyMatch
                 .anyMatch(root -> CertificateChecks.isSignedBy(leaf, root));
     }
 
-    private CertificateFault lacksIssuer(KeyedCertificate one) {
+    private CertificateFault lacksIssuer(CertificateWithKey one) {
         Path file = pairs.fileOf(one);
         String issuer = PrintableText.line(
                 one.chain().getFirst().getIssuerX500Principal().getName(), LONGEST_NAME);

@@ -76,7 +76,7 @@ final class PeerCertificateFetcher {
     }
 
     private void take(Offer offer, Instant now) throws IOException, InterruptedException, UnusableCertificateException {
-        List<KeyedCertificate> sent = CertificateText.read(
+        List<CertificateWithKey> sent = PemBundleCodec.read(
                 peers.fetch(offer.peer(), offer.certificate().fingerprint()));
         if (sent.size() != 1 || !sent.getFirst().facts().equals(offer.certificate())) {
             throw new UnusableCertificateException("it sent a different certificate than it had announced");

@@ -62,7 +62,7 @@ public final class ZonePlanner {
                                 .filter(record -> record.key().equals(key))
                                 .sorted(ORDER)
                                 .toList())));
-        return plans.stream().map(plan -> NameRules.applied(plan, wanted, all)).toList();
+        return plans.stream().map(plan -> CrossRecordSetRules.applied(plan, wanted, all)).toList();
     }
 
     private RecordSetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {

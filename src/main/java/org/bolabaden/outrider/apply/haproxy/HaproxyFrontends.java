@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.TrafficTotals;
 import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
@@ -61,7 +61,7 @@ public final class HaproxyFrontends {
     /** Follows that stage's HAProxy. Its files are not read if built-in templates make all frontends. */
     public HaproxyFrontends(HaproxyStage stage, NodeSettings settings) {
         List<NodeSettings.Template> templates = settings.templates().stream()
-                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .toList();
         this.applier = stage.applier();
         this.files = templates.stream().filter(NodeSettings.Template::isBuiltin).count() > 1

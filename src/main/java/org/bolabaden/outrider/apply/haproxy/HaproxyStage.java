@@ -25,7 +25,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketFault;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.BackendDifferences;
-import org.bolabaden.outrider.apply.haproxy.sync.Comparison;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunChanges;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
@@ -39,9 +39,9 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -49,7 +49,7 @@ import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
 public final class HaproxyStage implements Stage, CauseSource {
@@ -73,7 +73,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     private HaproxyStage(
             String socket, NodeSettings settings, boolean upgraded, EventSink events, Listeners listeners) {
         List<NodeSettings.Template> ours = settings.templates().stream()
-                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .toList();
         rendered = !ours.isEmpty();
         onlyProxy = ours.size() == settings.templates().size();
@@ -153,7 +153,7 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns the health checks in the user's files, as far as these have been read. */
     public HaproxyCheckTimings writtenChecks() {
-        return applier.comparison().map(Comparison::checks).orElse(HaproxyCheckTimings.NONE);
+        return applier.comparison().map(ReconciliationSnapshot::checks).orElse(HaproxyCheckTimings.NONE);
     }
 
     /** Returns true if HAProxy was asked and does not answer. */
@@ -191,7 +191,7 @@ public final class HaproxyStage implements Stage, CauseSource {
 
     /** Returns the plan that was sent to HAProxy last. */
     public Optional<Plan> lastPlan() {
-        return applier.comparison().map(Comparison::plan);
+        return applier.comparison().map(ReconciliationSnapshot::plan);
     }
 
     /** Returns the counter of the clients' requests. */
@@ -205,10 +205,10 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     /** Returns how HAProxy's configuration spreads the service's requests. */
-    public Balancing balancing(Service service) {
+    public PoolBalancingConfig balancing(Service service) {
         return applier.comparison()
                 .map(last -> ConfiguredBalancing.of(service, last))
-                .orElse(Balancing.BY_REGISTRY);
+                .orElse(PoolBalancingConfig.BY_REGISTRY);
     }
 
     /** Returns which backends get new sessions from HAProxy. */
@@ -258,7 +258,7 @@ public final class HaproxyStage implements Stage, CauseSource {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return Stream.of(sessionShutdown, applier)
                 .flatMap(stage -> stage.workers().stream())
                 .toList();

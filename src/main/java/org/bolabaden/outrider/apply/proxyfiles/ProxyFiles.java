@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.files.FileErrors;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * The one writer of the files that lie beside the rendered ones. It has a thread of its own, so that no passed name waits for
@@ -48,7 +48,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
 
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final Queue<FutureTask<Boolean>> handed = new ConcurrentLinkedQueue<>();
     private final MemoizedResult<Map<RouterFile, Optional<String>>> printed = new MemoizedResult<>();
 
@@ -71,7 +71,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     /** Creates the writer; {@link #start()} begins the work. */
     public ProxyFiles(EventSink events) {
         // Report only the exception's class and location, because a message could quote a key.
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "proxy-files",
                 LONGEST_TURN,
                 AFTER_FAULT,
@@ -257,7 +257,7 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 

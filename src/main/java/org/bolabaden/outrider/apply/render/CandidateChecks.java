@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -21,12 +21,12 @@ import org.bolabaden.outrider.support.files.FileContent;
  * judges all candidates of a proxy at once, together with that proxy's unchanged files. The user's commands are run by
  * {@link ValidateCommands}.
  */
-record CandidateChecks(Map<Proxy, OutputCheck> checks) {
+record CandidateChecks(Map<ProxyKind, OutputCheck> checks) {
     CandidateChecks {
         checks = Map.copyOf(checks);
     }
 
-    private OutputCheck of(Proxy proxy) {
+    private OutputCheck of(ProxyKind proxy) {
         return checks.getOrDefault(proxy, candidates -> List.of());
     }
 
@@ -39,7 +39,7 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
      */
     Map<Template, List<String>> problems(List<Candidate> changed, List<Candidate> standing) {
         Map<Template, List<String>> problems = new HashMap<>();
-        for (Proxy proxy : Proxy.values()) {
+        for (ProxyKind proxy : ProxyKind.values()) {
             problems.putAll(problems(of(proxy), readTogether(proxy, changed), readTogether(proxy, standing)));
             problems.putAll(ownProblems(of(proxy), own(proxy, changed), readTogether(proxy, standing)));
         }
@@ -59,21 +59,21 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
      * user's own sections.
      */
     TemplateModel complete(Template template, TemplateModel model, PreviousOutput earlier) {
-        return of(Proxy.of(template)).complete(model, earlier);
+        return of(ProxyKind.of(template)).complete(model, earlier);
     }
 
     /** Returns true if a file differs from the text that Outrider wrote only in the user's part. */
     boolean sameButForUsersPart(Template template, String written, FileContent disk) {
-        return of(Proxy.of(template)).sameButForUsersPart(written, disk.text());
+        return of(ProxyKind.of(template)).sameButForUsersPart(written, disk.text());
     }
 
     /**
      * Returns the files that a proxy reads as one configuration: all of its files, except the user's own haproxy.cfg.
      */
-    private static List<Candidate> readTogether(Proxy proxy, List<Candidate> candidates) {
+    private static List<Candidate> readTogether(ProxyKind proxy, List<Candidate> candidates) {
         return candidates.stream()
                 .filter(candidate -> candidate.proxy() == proxy)
-                .filter(candidate -> proxy != Proxy.HAPROXY || builtin(candidate.template()))
+                .filter(candidate -> proxy != ProxyKind.HAPROXY || builtin(candidate.template()))
                 .toList();
     }
 
@@ -81,9 +81,9 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
      * Returns the HAProxy files that come from the user's own templates and have no validate command. Those with a
      * command skip the built-in check, since they may need files and options that only the command knows.
      */
-    private static List<Candidate> own(Proxy proxy, List<Candidate> candidates) {
+    private static List<Candidate> own(ProxyKind proxy, List<Candidate> candidates) {
         return candidates.stream()
-                .filter(candidate -> proxy == Proxy.HAPROXY && candidate.proxy() == proxy)
+                .filter(candidate -> proxy == ProxyKind.HAPROXY && candidate.proxy() == proxy)
                 .filter(candidate -> !builtin(candidate.template())
                         && candidate.template().validate().isEmpty())
                 .toList();

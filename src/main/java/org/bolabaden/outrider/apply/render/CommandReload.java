@@ -8,14 +8,14 @@ import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Reloads a proxy by the user's command alone. The command's exit code 0 is the only proof of success.
  *
  * @param limit the time after which the command is killed, with all processes that it started
  */
-public record CommandReload(Commands commands, Duration limit) implements Reload {
+public record CommandReload(ProcessRunner commands, Duration limit) implements Reload {
     @Override
     public Outcome reload(Template template) {
         if (template.reload().isEmpty()) {
@@ -26,17 +26,17 @@ public record CommandReload(Commands commands, Duration limit) implements Reload
         Map<String, String> environment =
                 Map.of("OUTRIDER_OUTPUT", template.output().toString());
         return switch (commands.run(template.reload(), environment, limit)) {
-            case Commands.Result.Ended ended
+            case ProcessRunner.Result.Ended ended
             when ended.exit() == 0 -> new Outcome.Live(Duration.ofNanos(System.nanoTime() - start));
-            case Commands.Result.Ended ended ->
+            case ProcessRunner.Result.Ended ended ->
                 new Outcome.Failed(ErrorText.line(name + " ended with " + ended.exit() + suffix(ended.output())));
-            case Commands.Result.TimedOut late ->
+            case ProcessRunner.Result.TimedOut late ->
                 new Outcome.Failed(ErrorText.line(name + " did not end within "
                         + late.limit().toMillis() / 1e3 + " s and was killed" + suffix(late.output())));
-            case Commands.Result.NotStarted not ->
+            case ProcessRunner.Result.NotStarted not ->
                 new Outcome.Failed(
                         ErrorText.line(name + " cannot be started: " + ValidateCommand.reason(template.reload(), not)));
-            case Commands.Result.Stopped stopped -> new Outcome.Cut();
+            case ProcessRunner.Result.Stopped stopped -> new Outcome.Cut();
         };
     }
 

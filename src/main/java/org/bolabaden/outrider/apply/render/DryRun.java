@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.files.ScratchDirectory;
 record DryRun(
         Renderer renderer,
         OutputStore store,
-        ModelCompletion completing,
+        PreservedConfigMerger completing,
         CandidateChecks checking,
         ValidateCommand validation) {
     List<Preview> preview(List<Template> templates, Function<Template, TemplateModel> models) {

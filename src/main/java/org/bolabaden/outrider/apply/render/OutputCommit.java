@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileContent;
 
@@ -59,7 +59,7 @@ record OutputCommit(
             return List.of(templates);
         }
         Map<Boolean, List<Template>> forTraefik =
-                templates.stream().collect(Collectors.partitioningBy(template -> Proxy.of(template) == Proxy.TRAEFIK));
+                templates.stream().collect(Collectors.partitioningBy(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK));
         return List.of(forTraefik.getOrDefault(true, List.of()), forTraefik.getOrDefault(false, List.of()));
     }
 

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.StagingDirectory;
@@ -26,7 +26,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     }
 
     private static AtomicFile.Pending prepare(Template template, FileContent content) throws IOException {
-        if (Proxy.of(template) == Proxy.TRAEFIK) {
+        if (ProxyKind.of(template) == ProxyKind.TRAEFIK) {
             StagingDirectory.makeBeside(template.output());
         }
         return AtomicFile.prepare(template.output(), content.bytes());

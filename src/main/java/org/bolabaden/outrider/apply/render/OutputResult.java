@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -61,12 +61,12 @@ record OutputResult(
                 : held(
                         template,
                         template.output() + ": was not written by Outrider and is left alone, since it would lose "
-                                + ErrorText.listed(held.lost()) + "; " + remedy(Proxy.of(template))
+                                + ErrorText.listed(held.lost()) + "; " + remedy(ProxyKind.of(template))
                                 + ", or run 'outrider render --overwrite' to have the file replaced (a copy is kept)",
                         "output_not_adopted");
     }
 
-    private static String remedy(Proxy proxy) {
+    private static String remedy(ProxyKind proxy) {
         return switch (proxy) {
             case HAPROXY ->
                 "move that to a file of its own, which HAProxy reads by a second -f, or to a template of yours";

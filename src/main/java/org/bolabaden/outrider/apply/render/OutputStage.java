@@ -12,15 +12,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
-import org.bolabaden.outrider.apply.render.model.LoginFile;
+import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -29,8 +29,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Published;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,9 +50,9 @@ public final class OutputStage implements Stage, CauseSource {
     private final Preceding preceding;
     private final LongConsumer delivered;
     private final LocalTraefikModel traefik;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final Object lock = new Object();
-    private final Published<List<OutputStatus>> statuses = new Published<>(List.of());
+    private final ObservableValue<List<OutputStatus>> statuses = new ObservableValue<>(List.of());
     private volatile List<Cause> catchAlls = List.of();
 
     // Only the stage's thread uses these fields.
@@ -145,7 +145,7 @@ public final class OutputStage implements Stage, CauseSource {
         this.outputs = outputs;
         this.events = events;
         this.delivered = delivered;
-        this.worker = new Worker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
+        this.worker = new PeriodicWorker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
     }
 
     @Override
@@ -219,7 +219,7 @@ public final class OutputStage implements Stage, CauseSource {
         boolean builtin = status.template().isBuiltinOrCopy();
         return notes.isEmpty()
                         || !builtin
-                        || Proxy.of(status.template()) != Proxy.TRAEFIK
+                        || ProxyKind.of(status.template()) != ProxyKind.TRAEFIK
                         || status.state() != OutputStatus.State.LIVE
                 ? status
                 : new OutputStatus(
@@ -251,7 +251,7 @@ public final class OutputStage implements Stage, CauseSource {
     }
 
     private void reportLoginFaults(Wanted now) {
-        List<String> faults = LoginFile.faultsOf(now.services(), now.settings());
+        List<String> faults = BasicAuthFile.faultsOf(now.services(), now.settings());
         loginFaults
                 .update(faults)
                 .begun()

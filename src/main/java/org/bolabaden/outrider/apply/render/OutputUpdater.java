@@ -24,13 +24,13 @@ import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Updates the proxies' files as one transaction: each is rendered, compared, checked, written whole and loaded by its
@@ -53,16 +53,16 @@ public final class OutputUpdater implements AutoCloseable {
     private final CandidateChecks checking;
     private final List<CauseSource> causeSources;
     private volatile List<Template> current = List.of();
-    private final ModelCompletion completing;
+    private final PreservedConfigMerger completing;
     private final DryRun previewing;
-    private final Commands commands;
+    private final ProcessRunner commands;
     private final ValidateCommands validations;
     private final OutputFileWriter writing;
     private final OutputCommit committing;
     private final ProxyReload reloading;
     private final RenderCache renderings;
     private final WorldReadableOutputs exposed;
-    private final UpdatesByReload steering;
+    private final ReloadOnlyUpdatePolicy steering;
 
     /** How an update treats rendered files that a user has edited. */
     public enum Mode {
@@ -88,9 +88,9 @@ public final class OutputUpdater implements AutoCloseable {
     public OutputUpdater(
             Renderer renderer,
             OutputStore store,
-            Map<Proxy, OutputCheck> checks,
-            Map<Proxy, Reload> reloads,
-            Commands commands,
+            Map<ProxyKind, OutputCheck> checks,
+            Map<ProxyKind, Reload> reloads,
+            ProcessRunner commands,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics) {
@@ -115,9 +115,9 @@ public final class OutputUpdater implements AutoCloseable {
     OutputUpdater(
             Renderer renderer,
             OutputStore store,
-            Map<Proxy, OutputCheck> checks,
-            Map<Proxy, Reload> reloads,
-            Commands commands,
+            Map<ProxyKind, OutputCheck> checks,
+            Map<ProxyKind, Reload> reloads,
+            ProcessRunner commands,
             Runnable lateVerdict,
             EventSink events,
             RenderMetrics metrics,
@@ -125,7 +125,7 @@ public final class OutputUpdater implements AutoCloseable {
             Duration limit) {
         this.renderer = renderer;
         this.renderings = new RenderCache(renderer);
-        this.steering = new UpdatesByReload(clock);
+        this.steering = new ReloadOnlyUpdatePolicy(clock);
         this.store = store;
         this.clock = clock;
         this.reports = new OutputEvents(events, metrics);
@@ -136,7 +136,7 @@ public final class OutputUpdater implements AutoCloseable {
                 .flatMap(check -> check instanceof CauseSource source ? Stream.of(source) : Stream.empty())
                 .toList();
         ValidateCommand validation = new ValidateCommand(commands, limit);
-        this.completing = new ModelCompletion(store, checking);
+        this.completing = new PreservedConfigMerger(store, checking);
         this.previewing = new DryRun(renderer, store, completing, checking, validation);
         this.validations = new ValidateCommands(validation, lateVerdict);
         this.writing = new OutputFileWriter(store, reports, clock);

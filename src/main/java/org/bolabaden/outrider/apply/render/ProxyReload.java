@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**
@@ -25,7 +25,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * <p>Traefik watches its files and refuses none at a reload, so its file stays whatever a command says.
  */
 record ProxyReload(
-        Map<Proxy, Reload> reloads,
+        Map<ProxyKind, Reload> reloads,
         Reload byCommand,
         OutputFileWriter writing,
         OutputStore store,
@@ -48,7 +48,7 @@ record ProxyReload(
 
     /** Returns true if HAProxy learns of servers' states by reloads alone. */
     boolean carriesStates(List<Template> templates) {
-        return reloads.getOrDefault(Proxy.HAPROXY, byCommand).carriesStates(templates);
+        return reloads.getOrDefault(ProxyKind.HAPROXY, byCommand).carriesStates(templates);
     }
 
     private static String pending(RenderedOutput rendered) {
@@ -82,7 +82,7 @@ record ProxyReload(
      */
     private static Optional<Template> withHaproxysCommand(List<Template> templates) {
         return templates.stream()
-                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .filter(template -> !template.reload().isEmpty())
                 .findFirst();
     }
@@ -105,7 +105,7 @@ record ProxyReload(
                     pending(output, "is written, but the proxy has not loaded it: " + idle.reason() + "; reload it");
                 case Reload.Outcome.Idle idle -> live(output, Optional.empty());
                 case Reload.Outcome.Failed failed
-                when output.rendered().proxy() == Proxy.TRAEFIK -> watched(output, failed.reason());
+                when output.rendered().proxy() == ProxyKind.TRAEFIK -> watched(output, failed.reason());
                 // The old file must not come back: a HAProxy that starts from it would offer an earlier primary.
                 case Reload.Outcome.Failed failed
                 when output.rendered().byReload() && !output.isRestructured() ->
@@ -134,10 +134,10 @@ record ProxyReload(
     private Reload.Outcome run(List<WrittenOutput> group, Optional<Template> forHaproxy) {
         Template chosen = forHaproxy.orElseGet(() -> group.stream()
                 .map(WrittenOutput::template)
-                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .findFirst()
                 .orElse(group.getFirst().template()));
-        return reloads.getOrDefault(Proxy.of(chosen), byCommand).reload(chosen);
+        return reloads.getOrDefault(ProxyKind.of(chosen), byCommand).reload(chosen);
     }
 
     private void stay(WrittenOutput output) {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.observe.MemoizedResults;
 
@@ -94,7 +94,7 @@ final class RenderCache {
         try {
             // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
             // this hash, only the history and an event.
-            String shape = Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltin()
+            String shape = ProxyKind.of(template) == ProxyKind.TRAEFIK && template.isBuiltin()
                     ? Integer.toString(bare.hashCode())
                     : renderer.render(template.input(), bare, kept.structure());
             return Optional.of(FileContent.of(shape + sources).fingerprint());

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.apply.render.store.OutputRecord;
 import org.bolabaden.outrider.apply.render.store.RenderedOutput;
 import org.bolabaden.outrider.apply.render.text.Diffs;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -25,7 +25,7 @@ record WrittenOutput(
 
     /** Returns true if Outrider reloads this output's proxy at all. */
     boolean reloadable() {
-        return rendered.proxy() == Proxy.HAPROXY || !template().reload().isEmpty();
+        return rendered.proxy() == ProxyKind.HAPROXY || !template().reload().isEmpty();
     }
 
     /** Returns true if the proxy must read this output anew. */

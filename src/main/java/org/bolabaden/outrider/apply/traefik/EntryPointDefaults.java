@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.HttpsEntryPoint;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
@@ -111,6 +111,6 @@ record EntryPointDefaults(
      * name them.
      */
     boolean mayDemandCertificate(String name) {
-        return !name.equals(TlsOptions.DEFAULT) && !harmless.contains(Element.qualified(name, FileAdapter.PROVIDER));
+        return !name.equals(TlsOptions.DEFAULT) && !harmless.contains(ConfigElement.qualified(name, FileAdapter.PROVIDER));
     }
 }

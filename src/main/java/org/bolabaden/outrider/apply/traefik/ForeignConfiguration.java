@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
-import org.bolabaden.outrider.apply.traefik.check.Definitions;
+import org.bolabaden.outrider.apply.traefik.check.ProviderDefinitionIndex;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.TraefikSnapshot;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -71,11 +71,11 @@ public record ForeignConfiguration(
     private static Set<String> takenNames(TraefikConfig files) {
         Stream<String> middlewares = TraefikRouters.OFFERED_MIDDLEWARES.stream()
                 .filter(name -> !files.unreadableFiles().isEmpty()
-                        || files.http().middlewares().containsKey(Element.qualified(name, FileAdapter.PROVIDER)));
+                        || files.http().middlewares().containsKey(ConfigElement.qualified(name, FileAdapter.PROVIDER)));
         // The name of a discovered service begins with a full host name, so it has a dot.
         Stream<String> likeHosts = Stream.concat(
                         files.http().routers().keySet().stream(), files.http().services().keySet().stream())
-                .map(Definitions::localName)
+                .map(ProviderDefinitionIndex::localName)
                 .filter(name -> name.contains("."));
         return Stream.concat(middlewares, likeHosts).collect(Collectors.toSet());
     }

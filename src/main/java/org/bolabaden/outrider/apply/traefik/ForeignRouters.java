@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.traefik.ForeignRouter.Overlap;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
@@ -108,7 +108,7 @@ public final class ForeignRouters {
                     case SERVICE -> whole;
                 })
                 .toList();
-        Stream<Element> passed = Stream.<Stream<? extends Element>>of(
+        Stream<ConfigElement> passed = Stream.<Stream<? extends ConfigElement>>of(
                         routers.stream(),
                         steps.stream().map(Step::middleware).filter(middleware -> !middleware.guards()),
                         passage.services().stream()
@@ -160,7 +160,7 @@ public final class ForeignRouters {
         return middleware.guards() || !middleware.unknownKeys().isEmpty();
     }
 
-    private static Stream<String> unknownKeys(Element element) {
+    private static Stream<String> unknownKeys(ConfigElement element) {
         return element.unknownKeys().stream().map(key -> ForeignRouter.UNKNOWN_KEY + key + " in " + element.name());
     }
 

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.apply.traefik.check.TraefikDialect;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.ApiHealth;
 import org.bolabaden.outrider.fleet.traefik.ProviderFiles;
@@ -252,7 +252,7 @@ public final class LiveRouterPlanner implements LocalTraefikModel {
     }
 
     private static boolean isOurs(NodeSettings.Template template) {
-        return Proxy.of(template) == Proxy.TRAEFIK && template.isBuiltinOrCopy();
+        return ProxyKind.of(template) == ProxyKind.TRAEFIK && template.isBuiltinOrCopy();
     }
 
     /** Leaves a built-in template's file out if Traefik's API answers. The front door then judges what Traefik has loaded. */

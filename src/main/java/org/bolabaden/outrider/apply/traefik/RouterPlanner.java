@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.RuleForms;
+import org.bolabaden.outrider.apply.render.model.RuleFormSelector;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -106,8 +106,8 @@ final class RouterPlanner {
             ForeignConfiguration existing,
             List<ForeignRouter> before) {
         RouterPlanner planner = new RouterPlanner(settings, existing, before, services);
-        RuleForms forms =
-                new RuleForms(existing.entrances().tls(), existing.version().or(settings::version));
+        RuleFormSelector forms =
+                new RuleFormSelector(existing.entrances().tls(), existing.version().or(settings::version));
         RouterTls tls = new RouterTls(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
@@ -352,7 +352,7 @@ final class RouterPlanner {
 
     static List<String> qualified(List<String> middlewares) {
         return middlewares.stream()
-                .map(name -> Element.qualified(name, FileAdapter.PROVIDER))
+                .map(name -> ConfigElement.qualified(name, FileAdapter.PROVIDER))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.traefik;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.render.model.RuleForms;
+import org.bolabaden.outrider.apply.render.model.RuleFormSelector;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.OfService;
 import org.bolabaden.outrider.apply.render.model.TraefikRouters.Patterns;
 import org.bolabaden.outrider.apply.render.model.TraefikRules;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  * Decides which TLS options a service's routers have, and which router serves its wildcard hosts. The two are linked
  * because Traefik looks up TLS options by exact host name only.
  */
-record RouterTls(ForeignConfiguration around, RuleForms forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
+record RouterTls(ForeignConfiguration around, RuleFormSelector forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
         EntryPointDefaults entrances = around.entrances();
         Optional<String> own = service.site().entrance().options();

@@ -24,12 +24,12 @@ record ReadinessWait(SidecarClient sidecar, RedeployTarget target, ReplacedConta
     private static final int PROOFS = 2;
 
     /** Waits for the new container. Returns empty once it is healthy, or the time waited if the limit ran out first. */
-    Optional<Duration> failsAfter(WaitLimit limit) throws InterruptedException {
+    Optional<Duration> failsAfter(ReadinessDeadline limit) throws InterruptedException {
         Instant begin = Instant.now();
         long start = System.nanoTime();
         Duration waited = Duration.ZERO;
         Map<String, Set<Instant>> passed = new TreeMap<>();
-        for (WaitLimit left = limit; !left.isOver(); ) {
+        for (ReadinessDeadline left = limit; !left.isOver(); ) {
             Optional<UnreadyContainer> unready = containers.unready();
             boolean checked = passes(passed, begin);
             if (unready.isEmpty() && page.passes() && checked && page.passesNow()) {

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.cli.client.SidecarClient;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.terminal.Terminal;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.yaml.DurationText;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 import org.bolabaden.outrider.report.api.json.DrainsJson;
@@ -50,10 +50,10 @@ public final class RedeployCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal().aside();
-        WaitLimit limit = timeout == null
-                ? WaitLimit.USUAL
+        ReadinessDeadline limit = timeout == null
+                ? ReadinessDeadline.USUAL
                 : DurationText.parse(timeout)
-                        .map(WaitLimit::of)
+                        .map(ReadinessDeadline::of)
                         .orElseThrow(
                                 () -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
         NodeSettings settings = files().settings();
@@ -71,7 +71,7 @@ public final class RedeployCommand extends BaseCommand {
             return BAD_USAGE;
         }
         boolean throughTraefik =
-                settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+                settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
         // The installer's wrapper runs the user's command on the host, and gives this program one that waits for it.
         String typed = System.getenv().getOrDefault("BOLABADEN_COMMAND", String.join(" ", command));
         return new Redeployment(

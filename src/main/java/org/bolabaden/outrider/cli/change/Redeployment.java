@@ -59,7 +59,7 @@ final class Redeployment {
      * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
      * @param limit how long to wait for the new container; its patience also limits the wait for sessions to end
      */
-    record Manner(boolean anyway, boolean throughTraefik, WaitLimit limit) {
+    record Manner(boolean anyway, boolean throughTraefik, ReadinessDeadline limit) {
         Duration patience() {
             return limit.patience();
         }
@@ -172,7 +172,7 @@ final class Redeployment {
     }
 
     private int replace(List<String> command, String typed) throws Exception {
-        RedeployTraffic visitors = RedeployTraffic.fromNow(sidecar, target);
+        RedeployErrorCheck visitors = RedeployErrorCheck.fromNow(sidecar, target);
         ReadinessWait answer = new ReadinessWait(sidecar, target, containers, new SmokeCheck(sidecar, target));
         Optional<String> goodImage =
                 containers.image().filter(_ -> target.leftOut().isEmpty());
@@ -219,7 +219,7 @@ final class Redeployment {
     }
 
     /** The new container's first visitors count too. */
-    private boolean haveFailed(RedeployTraffic visitors) throws Exception {
+    private boolean haveFailed(RedeployErrorCheck visitors) throws Exception {
         if (visitors.before().isEmpty()) {
             terminal.say("no proxy of this node counts the requests for " + name
                     + ", so Outrider cannot tell whether any failed");

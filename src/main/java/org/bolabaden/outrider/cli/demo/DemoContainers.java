@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.cli.demo.DockerStandIn.Container;
+import org.bolabaden.outrider.cli.demo.FakeDockerApi.Container;
 
 /** Does Docker's work on one node: runs a backend for each file of labels, at an address of its own, and lists those that listen. */
 final class DemoContainers {
@@ -20,11 +20,11 @@ final class DemoContainers {
 
     private final DemoNode node;
     private final DemoProcesses processes;
-    private final DockerStandIn docker;
+    private final FakeDockerApi docker;
     private final Map<String, String> addresses = new HashMap<>();
     private int started;
 
-    DemoContainers(DemoNode node, DemoProcesses processes, DockerStandIn docker) {
+    DemoContainers(DemoNode node, DemoProcesses processes, FakeDockerApi docker) {
         this.node = node;
         this.processes = processes;
         this.docker = docker;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** The programs that the demo uses. Each is empty if it is not on the PATH. */
 record DemoPrograms(Optional<Path> traefik, Optional<Path> haproxy, Optional<Path> redis) {
@@ -45,9 +45,9 @@ record DemoPrograms(Optional<Path> traefik, Optional<Path> haproxy, Optional<Pat
     }
 
     private static boolean isTraefik3(Path program) {
-        try (Commands commands = new Commands()) {
+        try (ProcessRunner commands = new ProcessRunner()) {
             return commands.run(List.of(program.toString(), "version"), Map.of(), Duration.ofSeconds(30))
-                            instanceof Commands.Result.Ended ended
+                            instanceof ProcessRunner.Result.Ended ended
                     && ended.output().matches("(?s)Version: +v?[3-9].*");
         }
     }

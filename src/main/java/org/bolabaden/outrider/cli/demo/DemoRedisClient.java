@@ -21,20 +21,20 @@ final class DemoRedisClient {
     }
 
     /** Writes through that node, and asks the server on the same connection where it runs. Call it once at a time for a node. */
-    DemoAnswer write(DemoNode via) {
+    DemoResponse write(DemoNode via) {
         List<String> reply = ask(via, DemoRedis.PORT, "INCR writes:" + via.name() + "\r\nCONFIG GET bind");
         Optional<DemoNode> server =
                 nodes.stream().filter(node -> reply.contains(node.address())).findFirst();
         if (server.isEmpty()) {
-            return DemoAnswer.NONE;
+            return DemoResponse.NONE;
         }
         if (!reply.getFirst().startsWith(":")) {
-            return new DemoAnswer(false, "refused");
+            return new DemoResponse(false, "refused");
         }
         long count = Long.parseLong(reply.getFirst().substring(1));
         Long before = confirmed.put(via, count);
         lost.addAndGet(before == null ? 0 : Math.max(0, before + 1 - count));
-        return new DemoAnswer(true, server.get().name());
+        return new DemoResponse(true, server.get().name());
     }
 
     /** Returns the node whose Redis takes a write now. */

@@ -13,19 +13,19 @@ final class DemoRequests {
     private DemoRequests() {}
 
     /** Asks a node for a site. The demo's applications answer with the name of their own node. */
-    static DemoAnswer visit(DemoNode node, String host) {
+    static DemoResponse visit(DemoNode node, String host) {
         return get(new Endpoint(node.address(), DemoNode.EDGE_PORT), host, "/");
     }
 
     /** Returns the body of a 200, or else the status. HTTP/1.0 has no chunks. */
-    static DemoAnswer get(Endpoint server, String host, String path) {
+    static DemoResponse get(Endpoint server, String host, String path) {
         String[] parts = exchange(server, "GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n")
                 .split("\r\n\r\n", 2);
         if (parts.length < 2) {
-            return DemoAnswer.NONE;
+            return DemoResponse.NONE;
         }
         String status = parts[0].lines().findFirst().orElse("").replaceFirst("^HTTP/1.. ", "");
-        return status.startsWith("200") ? new DemoAnswer(true, parts[1].strip()) : new DemoAnswer(false, status);
+        return status.startsWith("200") ? new DemoResponse(true, parts[1].strip()) : new DemoResponse(false, status);
     }
 
     /** Returns all that the server sends until it closes the connection, or empty text if the connection fails. */

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.cli.demo.Visits.Visit;
+import org.bolabaden.outrider.cli.demo.RequestStats.Visit;
 
 /** Visitors who arrive at a steady rate, whether or not earlier ones have their answers. Each request is timed. */
 final class FixedRateClients implements AutoCloseable {
@@ -26,11 +26,11 @@ final class FixedRateClients implements AutoCloseable {
     private final CompletableFuture<Void> arrivals;
     private volatile boolean closed;
 
-    FixedRateClients(Supplier<DemoAnswer> request) {
+    FixedRateClients(Supplier<DemoResponse> request) {
         arrivals = CompletableFuture.runAsync(() -> arrive(request), threads);
     }
 
-    private void arrive(Supplier<DemoAnswer> request) {
+    private void arrive(Supplier<DemoResponse> request) {
         while (!closed) {
             long now = System.nanoTime();
             if (room.tryAcquire()) {
@@ -40,25 +40,25 @@ final class FixedRateClients implements AutoCloseable {
         }
     }
 
-    private Visit visit(Supplier<DemoAnswer> request) {
+    private Visit visit(Supplier<DemoResponse> request) {
         long began = System.nanoTime();
-        DemoAnswer answer = request.get();
+        DemoResponse answer = request.get();
         room.release();
         return new Visit(answer, Duration.ofNanos(System.nanoTime() - began));
     }
 
     /** Returns the visits that begin from now on for so long. */
-    Visits next(Duration span) {
+    RequestStats next(Duration span) {
         long now = System.nanoTime();
         return between(now, now + span.toNanos());
     }
 
     /** Returns the visits that begin between two values of {@link System#nanoTime}. It waits for all, or the slow ones would be missing. */
-    Visits between(long from, long to) {
+    RequestStats between(long from, long to) {
         while (to - System.nanoTime() > 0) {
             LockSupport.parkNanos(to - System.nanoTime());
         }
-        return new Visits(List.copyOf(byArrival.subMap(from, to).values()).stream()
+        return new RequestStats(List.copyOf(byArrival.subMap(from, to).values()).stream()
                 .map(CompletableFuture::join)
                 .toList());
     }

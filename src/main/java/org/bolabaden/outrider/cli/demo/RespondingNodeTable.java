@@ -13,16 +13,16 @@ record RespondingNodeTable(String text, boolean allServed) {
 
     /** Asks every node for each name. */
     static RespondingNodeTable ask(
-            List<String> names, List<DemoNode> nodes, BiFunction<DemoNode, String, DemoAnswer> request) {
+            List<String> names, List<DemoNode> nodes, BiFunction<DemoNode, String, DemoResponse> request) {
         List<String> lines = new ArrayList<>();
         boolean allServed = true;
         for (String name : names) {
             StringBuilder line = new StringBuilder("    %-13s ".formatted(name));
             for (DemoNode node : nodes) {
-                List<DemoAnswer> answers = Stream.generate(() -> request.apply(node, name))
+                List<DemoResponse> answers = Stream.generate(() -> request.apply(node, name))
                         .limit(REQUESTS)
                         .toList();
-                allServed &= answers.stream().allMatch(DemoAnswer::served);
+                allServed &= answers.stream().allMatch(DemoResponse::served);
                 line.append("via %s: %-11s  ".formatted(node.name(), different(answers)));
             }
             lines.add(line.toString().stripTrailing());
@@ -30,7 +30,7 @@ record RespondingNodeTable(String text, boolean allServed) {
         return new RespondingNodeTable(String.join("\n", lines), allServed);
     }
 
-    private static String different(List<DemoAnswer> answers) {
-        return answers.stream().map(DemoAnswer::text).distinct().sorted().collect(Collectors.joining(" "));
+    private static String different(List<DemoResponse> answers) {
+        return answers.stream().map(DemoResponse::text).distinct().sorted().collect(Collectors.joining(" "));
     }
 }

@@ -35,7 +35,7 @@ record RunningDemo(DemoFleet fleet, Optional<DemoRedisClient> redis, DemoProcess
     }
 
     /** Visits a site, or writes to the Redis, through that node. */
-    DemoAnswer ask(DemoNode via, String name) {
+    DemoResponse ask(DemoNode via, String name) {
         return redis.isPresent() && name.equals(DemoRedis.NAME)
                 ? redis.get().write(via)
                 : DemoRequests.visit(via, name);

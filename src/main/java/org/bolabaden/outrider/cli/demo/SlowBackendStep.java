@@ -98,11 +98,11 @@ final class SlowBackendStep {
         return witness.weights(SITE, victim, other);
     }
 
-    private static boolean hasFullShare(DemoNode node, Visits visits) {
+    private static boolean hasFullShare(DemoNode node, RequestStats visits) {
         return visits.percentServedBy(node.name()) >= FULL_SHARE;
     }
 
-    private void tellVisits(String when, Visits visits) {
+    private void tellVisits(String when, RequestStats visits) {
         tell.accept(when + visits.summary(victim.name()));
     }
 }

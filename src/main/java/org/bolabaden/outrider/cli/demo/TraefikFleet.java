@@ -26,7 +26,7 @@ record TraefikFleet(Path traefik, Optional<Path> haproxy, Path directory, List<D
             if (haproxy.isPresent()) {
                 processes.start(node.daemon("haproxy", TraefikFiles.writeHaproxy(node, haproxy.get())));
             }
-            DockerStandIn docker = new DockerStandIn(node.address());
+            FakeDockerApi docker = new FakeDockerApi(node.address());
             new DemoContainers(node, processes, docker).start();
             Path config = TraefikFiles.writeTraefik(node, docker.endpoint());
             processes.start(node.daemon("traefik", List.of(traefik.toString(), "--configFile=" + config)));

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
 import org.bolabaden.outrider.apply.haproxy.socket.SocketAccess;
 import org.bolabaden.outrider.apply.render.Preview;
 import org.bolabaden.outrider.apply.render.check.MissingPrograms;
-import org.bolabaden.outrider.apply.render.model.LoginFile;
-import org.bolabaden.outrider.apply.render.model.RateAdvice;
+import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
+import org.bolabaden.outrider.apply.render.model.RateLimitAdvice;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.apply.traefik.LiveRouterPlanner;
@@ -152,7 +152,7 @@ public final class LintCommand extends JsonCommand {
         warn(NodeAdvice.of(settings, registry));
         warn(RedisPools.warnings(registry));
         warn(IgnoredRegistryWarning.of(settings).stream().toList());
-        warn(LoginFile.faultsOf(registry.services().values(), settings));
+        warn(BasicAuthFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = runningHaproxy(settings);
         warn(socketWarnings(settings, haproxy));
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
@@ -172,7 +172,7 @@ public final class LintCommand extends JsonCommand {
         templates.stream()
                 .filter(template -> template.kind().equals("builtin:traefik-http"))
                 .findFirst()
-                .ifPresent(template -> warn(RateAdvice.of(models.apply(template))));
+                .ifPresent(template -> warn(RateLimitAdvice.of(models.apply(template))));
         warn(discoveryAdvice(settings));
         warn(releaseWarnings(haproxy, traefik));
         List<Preview> previews = ProxyOutputs.forLint(settings, traefik).preview(templates, models);

@@ -12,12 +12,12 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.support.names.BlockingHappyEyeballs;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /** Finds the installer's Sentinels that take commands without a password, for {@code outrider lint}. */
 final class PasswordlessSentinelCheck {
-    private static final Login INSTALLERS_LOGIN = new Login(Optional.empty(), Path.of("/run/secrets/redis_password"));
+    private static final LoginCredentials INSTALLERS_LOGIN = new LoginCredentials(Optional.empty(), Path.of("/run/secrets/redis_password"));
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final String PONG = "+PONG";
 

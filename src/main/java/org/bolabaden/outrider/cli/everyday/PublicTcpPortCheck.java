@@ -6,7 +6,7 @@ import org.bolabaden.outrider.apply.dns.PublicAddress;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 
 /** Warns if {@code haproxy.tcp_bind} makes the ports of all tcp services public, for {@code outrider lint}. */
 final class PublicTcpPortCheck {
@@ -26,8 +26,8 @@ final class PublicTcpPortCheck {
     }
 
     private static Optional<String> cause(NodeSettings settings, Registry registry) {
-        TcpAddresses bound = settings.haproxy().tcpBind();
-        if (bound.equals(TcpAddresses.ALL)) {
+        TcpBindAddresses bound = settings.haproxy().tcpBind();
+        if (bound.equals(TcpBindAddresses.ALL)) {
             return expectsPrivatePorts(settings, registry) ? Optional.of("is not set") : Optional.empty();
         }
         return bound.addresses().stream()

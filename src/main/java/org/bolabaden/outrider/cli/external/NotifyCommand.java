@@ -11,7 +11,7 @@ import java.util.Map;
 import org.bolabaden.outrider.cli.command.JsonCommand;
 import org.bolabaden.outrider.cli.terminal.ProgressMessage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.send.MessageSender;
 import org.bolabaden.outrider.report.notify.send.Outcome;
@@ -34,18 +34,18 @@ public final class NotifyCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         NodeSettings settings = files().settings();
-        List<Receiver> receivers = settings.receivers().stream()
+        List<NotificationReceiver> receivers = settings.receivers().stream()
                 .filter(receiver -> name == null || receiver.name().equals(name))
                 .toList();
         if (receivers.isEmpty()) {
             throw new IOException((name == null ? "no receiver" : "no receiver '" + name + "'")
                     + " in notify: of watcher.yaml; receivers: "
-                    + settings.receivers().stream().map(Receiver::name).toList());
+                    + settings.receivers().stream().map(NotificationReceiver::name).toList());
         }
         return test ? report(deliver(settings, receivers)) : list(receivers);
     }
 
-    private int list(List<Receiver> receivers) {
+    private int list(List<NotificationReceiver> receivers) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         receivers.forEach(receiver -> row(rows, receiver).put("min_level", level(receiver)));
         return tell(
@@ -57,22 +57,22 @@ public final class NotifyCommand extends JsonCommand {
                                 receiver.name(), receiver.target().kind(), level(receiver))));
     }
 
-    private static String level(Receiver receiver) {
+    private static String level(NotificationReceiver receiver) {
         return receiver.selection().minLevel().word();
     }
 
-    private static ObjectNode row(ArrayNode rows, Receiver receiver) {
+    private static ObjectNode row(ArrayNode rows, NotificationReceiver receiver) {
         return rows.addObject()
                 .put("receiver", receiver.name())
                 .put("kind", receiver.target().kind());
     }
 
     /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
-    private Map<Receiver, Outcome> deliver(NodeSettings settings, List<Receiver> receivers) throws Exception {
+    private Map<NotificationReceiver, Outcome> deliver(NodeSettings settings, List<NotificationReceiver> receivers) throws Exception {
         try (CommandVertx vertx = new CommandVertx()) {
             MessageSender sender = new MessageSender(vertx.vertx());
-            Map<Receiver, Outcome> outcomes = new LinkedHashMap<>();
-            for (Receiver receiver : receivers) {
+            Map<NotificationReceiver, Outcome> outcomes = new LinkedHashMap<>();
+            for (NotificationReceiver receiver : receivers) {
                 Message message = Message.test(settings.node().value(), Instant.now());
                 outcomes.put(
                         receiver,
@@ -82,7 +82,7 @@ public final class NotifyCommand extends JsonCommand {
         }
     }
 
-    private int report(Map<Receiver, Outcome> outcomes) {
+    private int report(Map<NotificationReceiver, Outcome> outcomes) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         outcomes.forEach((receiver, outcome) -> row(rows, receiver)
                 .put("delivered", outcome instanceof Outcome.Delivered)

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.importing;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.cli.importing.traefik.TraefikImport;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
@@ -25,11 +25,11 @@ public record Import(String node, RunningRouters traefik) {
      * @param environment the variables for the Compose files
      * @throws ConfigurationException if one of the files cannot be read
      */
-    public List<Finding> ofFiles(List<SourceFile> sources, Map<String, String> environment, ComposeProgram compose)
+    public List<ImportResult> ofFiles(List<SourceFile> sources, Map<String, String> environment, ComposeProgram compose)
             throws ConfigurationException {
         ImportSources files = ImportSources.read(sources);
         List<ComposeProject> projects = ComposeProject.read(files.others(), environment, compose);
-        List<Finding> found = TraefikImport.read(
+        List<ImportResult> found = TraefikImport.read(
                 files.statics(),
                 files.dynamics(),
                 projects.stream()
@@ -51,7 +51,7 @@ public record Import(String node, RunningRouters traefik) {
     }
 
     /** Imports the containers that Docker lists. */
-    public List<Finding> ofContainers(List<Container> containers) {
+    public List<ImportResult> ofContainers(List<Container> containers) {
         return TraefikImport.read(List.of(), List.of(), containers, List.of(), traefik, node);
     }
 }

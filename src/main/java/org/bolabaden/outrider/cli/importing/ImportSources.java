@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.haproxy.HaproxyFile;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.haproxy.HaproxyConfigImporter;
 import org.bolabaden.outrider.cli.importing.traefik.TraefikSource;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param others files of neither proxy
  */
 public record ImportSources(
-        List<Finding> found, List<TraefikConfigTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
+        List<ImportResult> found, List<TraefikConfigTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
     private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
     private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
     private static final String SECTIONS = "(?i:http|tcp|udp|tls|entryPoints|providers)";
@@ -55,7 +55,7 @@ public record ImportSources(
             } else if (isTraefik(text, flush)) {
                 tree(file, text, mistakes).ifPresent(tree -> read.add(name, tree));
             } else if (isHaproxy(file)) {
-                read.found.addAll(new HaproxyFile(name, ProxySection.of(text, read.found.isEmpty())).read());
+                read.found.addAll(new HaproxyConfigImporter(name, ProxySection.of(text, read.found.isEmpty())).read());
             } else {
                 read.others.add(file);
             }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.offline;
 
 import java.time.Instant;
 import java.util.function.Consumer;
-import org.bolabaden.outrider.apply.haproxy.follow.HaproxySource;
+import org.bolabaden.outrider.apply.haproxy.follow.HaproxyBackendDiscovery;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
@@ -52,7 +52,7 @@ public record LoadedConfiguration(NodeSettings settings, Registry registry) {
 
     private LoadedConfiguration followed() {
         Configuration written = new Configuration(settings, registry, Instant.now());
-        HaproxySource haproxy = new HaproxySource(() -> written);
+        HaproxyBackendDiscovery haproxy = new HaproxyBackendDiscovery(() -> written);
         return new LoadedConfiguration(settings, haproxy.running().registry());
     }
 

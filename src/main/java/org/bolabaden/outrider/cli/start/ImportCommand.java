@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.cli.command.BaseCommand;
 import org.bolabaden.outrider.cli.importing.Import;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ServicesYamlWriter;
 import org.bolabaden.outrider.cli.importing.traefik.RunningRouters;
 import org.bolabaden.outrider.config.registry.Registry;
@@ -66,7 +66,7 @@ public final class ImportCommand extends BaseCommand {
                 traefik == null ? RunningRouters.NONE : RunningRouters.read(TraefikApi.at(traefik)::list);
         Import reader = new Import(node == null ? settings.node().value() : node, routers);
         List<SourceFile> sources = sources();
-        List<Finding> findings = files.isEmpty()
+        List<ImportResult> findings = files.isEmpty()
                 ? reader.ofContainers(new DockerApi(docker).containers())
                 : reader.ofFiles(sources, System.getenv(), ComposeProgram.INSTALLED);
         terminal().print(Import.heading(sources) + ServicesYamlWriter.of(findings, existing(settings)));

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli.text;
 
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.report.api.json.DiscoveredJson;
 
 /** Describes a route that containers' labels have brought. */
@@ -25,7 +25,7 @@ public final class RouteText {
     }
 
     private static String guard(DiscoveredJson.Route route) {
-        if (route.guard().equals(Optional.of(RouteGuard.LOGIN.word()))) {
+        if (route.guard().equals(Optional.of(GuardMiddlewareKind.LOGIN.word()))) {
             return ", behind authentication";
         }
         return route.login() ? ", behind a plugin or another access check" : "";

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DirectoryListing;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * Outrider's bare, shallow clone of the registry's repository. It is only a cache: the files in use are in the
@@ -97,7 +97,7 @@ final class Clone {
     /** Requires a valid ssh signature by one of the allowed signers. Other kinds of signature do not count. */
     void verify(String commit, Path allowedSigners) throws FetchException {
         if (!Files.isReadable(allowedSigners)) {
-            throw FetchException.refused("allowed_signers_file " + QuotableText.missing(allowedSigners)
+            throw FetchException.refused("allowed_signers_file " + ConfigExcerptRedactor.missing(allowedSigners)
                     + " cannot be read, so no signature can be verified; check that the file exists and is readable by"
                     + " this user");
         }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -43,7 +43,7 @@ public final class DistributionStage implements Stage {
     private final EventSink events;
     private final InstantSource clock;
     private final CoalescedRuns rounds = new CoalescedRuns();
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final AtomicLong updated = new AtomicLong();
     private final AtomicLong unchanged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
@@ -73,7 +73,7 @@ public final class DistributionStage implements Stage {
         this.pull = new Pull(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.clock = clock;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "distribution",
                 LONGEST_TURN,
                 SLICE,

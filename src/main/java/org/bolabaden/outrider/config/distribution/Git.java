@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.support.process.Commands;
-import org.bolabaden.outrider.support.process.Commands.Result;
+import org.bolabaden.outrider.support.process.ProcessRunner;
+import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** Runs git, one command at a time, each for a bounded time. */
 final class Git implements AutoCloseable {
     // The limit on git's output, enough to list the maximum number of files in a registry.
     static final int MAX_OUTPUT = 4 << 20;
 
-    private final Commands commands = new Commands(new Commands.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
+    private final ProcessRunner commands = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
 
     /** The environment and time limit with which git is called. */
     record Call(GitEnvironment access, Duration limit, Map<String, String> besides) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.process.Commands.Result;
+import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** Turns git's output after a failure into one line that names the fault and the remedy, and has no secret. */
 final class GitErrors {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.settings.DistributionSettings;
 import org.bolabaden.outrider.support.files.DurableDirectory;
 import org.bolabaden.outrider.support.files.PrivateFiles;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /**
@@ -81,7 +81,7 @@ public final class Pull implements AutoCloseable {
             }
         } catch (NoSuchFileException missing) {
             throw FetchException.failed(
-                    "git.token_file: " + QuotableText.missing(Path.of(missing.getFile())) + ": no such file");
+                    "git.token_file: " + ConfigExcerptRedactor.missing(Path.of(missing.getFile())) + ": no such file");
         } catch (IOException exchangeable) {
             throw FetchException.failed("git.token_file: " + exchangeable.getMessage());
         }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -25,7 +25,7 @@ public record DiscoveryRules(
         List<String> harmless,
         Check.Schedule schedule,
         Map<String, DiscoveredHostSettings> hosts,
-        Map<String, Copies> labelled,
+        Map<String, ReplicaMode> labelled,
         CheckLabels checks) {
     /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
@@ -44,7 +44,7 @@ public record DiscoveryRules(
             List<String> harmless,
             Check.Schedule schedule,
             Map<String, DiscoveredHostSettings> hosts,
-            Map<String, Copies> labelled) {
+            Map<String, ReplicaMode> labelled) {
         this(names, harmless, schedule, hosts, labelled, CheckLabels.NONE);
     }
 

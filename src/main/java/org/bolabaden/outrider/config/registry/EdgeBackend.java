@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
-import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -56,7 +56,7 @@ public final class EdgeBackend {
             ServiceName service,
             String host,
             Optional<String> path,
-            ClientAddressNeeds terms,
+            ClientIpRequirements terms,
             boolean login,
             boolean madeUp,
             Optional<Check.Http> check,

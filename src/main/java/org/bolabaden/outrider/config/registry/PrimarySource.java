@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry;
 
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** How the primary of a service is determined. The primary is the only backend that gets sessions. */
@@ -23,5 +23,5 @@ public sealed interface PrimarySource {
      * @param login the credentials for the backends; empty for no login
      * @param tls the TLS settings; {@link HealthCheckTlsSettings#OFF} for plain TCP
      */
-    record ByRole(Optional<Login> login, HealthCheckTlsSettings tls) implements PrimarySource {}
+    record ByRole(Optional<LoginCredentials> login, HealthCheckTlsSettings tls) implements PrimarySource {}
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -27,7 +27,7 @@ public record Registry(
         Map<ServiceName, Service> services,
         boolean allowShrink,
         DiscoveryRules discovery,
-        Forwarding forwarding,
+        NodeForwardingConfig forwarding,
         Map<String, FollowedBackendOverride> entries) {
     /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
@@ -44,14 +44,14 @@ public record Registry(
             Map<ServiceName, Service> services,
             boolean allowShrink,
             DiscoveryRules discovery,
-            Forwarding forwarding) {
+            NodeForwardingConfig forwarding) {
         this(version, nodes, services, allowShrink, discovery, forwarding, Map.of());
     }
 
     /** Creates a registry with the default rules for discovery. */
     public Registry(
             String version, Map<NodeName, Node> nodes, Map<ServiceName, Service> services, boolean allowShrink) {
-        this(version, nodes, services, allowShrink, DiscoveryRules.ALL, Forwarding.NONE);
+        this(version, nodes, services, allowShrink, DiscoveryRules.ALL, NodeForwardingConfig.NONE);
     }
 
     /**
@@ -64,7 +64,7 @@ public record Registry(
     }
 
     /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
-    public Registry with(Forwarding other) {
+    public Registry with(NodeForwardingConfig other) {
         return new Registry(version, nodes, services, allowShrink, discovery, other, entries);
     }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /**
@@ -21,8 +21,8 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 public record SentinelSettings(
         String master,
         List<Endpoint> sentinels,
-        Optional<Login> redis,
-        Optional<Login> login,
+        Optional<LoginCredentials> redis,
+        Optional<LoginCredentials> login,
         HealthCheckTlsSettings redisTls,
         HealthCheckTlsSettings sentinelTls,
         Optional<Duration> isolation) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -51,7 +51,7 @@ public record Service(
         Optional<List<String>> middlewares,
         Optional<DiscoveredRoute> route,
         Site site,
-        Copies copies,
+        ReplicaMode copies,
         Optional<ActiveCopy> turn,
         boolean namesBalance,
         Optional<Boolean> standbys) {
@@ -98,7 +98,7 @@ public record Service(
                 middlewares,
                 route,
                 site,
-                route.map(DiscoveredRoute::copies).orElse(Copies.UNSAID),
+                route.map(DiscoveredRoute::copies).orElse(ReplicaMode.UNSAID),
                 Optional.empty(),
                 false,
                 Optional.empty());
@@ -106,7 +106,7 @@ public record Service(
 
     /** Creates a service for containers on several nodes, with nothing but their addresses. */
     public static Service ofContainers(
-            ServiceName name, Section section, OptionalInt port, List<Backend> backends, Copies copies) {
+            ServiceName name, Section section, OptionalInt port, List<Backend> backends, ReplicaMode copies) {
         return ofContainers(name, section, port, backends, copies, false);
     }
 
@@ -115,7 +115,7 @@ public record Service(
             Section section,
             OptionalInt port,
             List<Backend> backends,
-            Copies copies,
+            ReplicaMode copies,
             boolean publicPort) {
         return new Service(
                 name,
@@ -163,7 +163,7 @@ public record Service(
                 Optional.empty(),
                 Optional.empty(),
                 Site.PLAIN,
-                Copies.UNSAID,
+                ReplicaMode.UNSAID,
                 Optional.empty(),
                 false,
                 standbys);
@@ -255,7 +255,7 @@ public record Service(
     }
 
     /** Returns this service with another choice among its copies. */
-    public Service with(Copies word, Optional<ActiveCopy> chosen, List<Backend> inOrder) {
+    public Service with(ReplicaMode word, Optional<ActiveCopy> chosen, List<Backend> inOrder) {
         return new Service(
                 name,
                 section,

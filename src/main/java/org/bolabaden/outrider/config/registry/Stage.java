@@ -3,18 +3,18 @@ package org.bolabaden.outrider.config.registry;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /** A part of the sidecar that runs from its start to its stop, and follows the configuration in force. */
 public interface Stage extends AutoCloseable {
     /** Returns the stage's own threads, which are started, watched and stopped with it. */
-    default List<Worker> workers() {
+    default List<PeriodicWorker> workers() {
         return List.of();
     }
 
     /** Starts the stage. It is called once, and the configuration follows through {@link #configure}. */
     default void start() {
-        workers().forEach(Worker::start);
+        workers().forEach(PeriodicWorker::start);
     }
 
     /** Gives the stage the configuration in force, right after the start and after each change. Calls never overlap. */
@@ -22,17 +22,17 @@ public interface Stage extends AutoCloseable {
 
     /** Ends the rest of the stage's threads. It is called after each event and each new configuration, and must not block. */
     default void endRest() {
-        workers().forEach(Worker::endRest);
+        workers().forEach(PeriodicWorker::endRest);
     }
 
     /** Returns the heartbeats that show whether the stage's threads are alive. */
     default Stream<Heartbeat> heartbeats() {
-        return workers().stream().map(Worker::heartbeat);
+        return workers().stream().map(PeriodicWorker::heartbeat);
     }
 
     /** Stops the stage, and leaves the proxies as they are. */
     @Override
     default void close() {
-        workers().forEach(Worker::close);
+        workers().forEach(PeriodicWorker::close);
     }
 }

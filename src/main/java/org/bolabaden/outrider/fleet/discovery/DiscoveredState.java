@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopAdvice;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HopEvents;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeHop;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
@@ -48,7 +48,7 @@ import org.bolabaden.outrider.support.observe.Event;
 public record DiscoveredState(
         Configuration files,
         SharedServices.Input known,
-        HopChoices choices,
+        HopSelector choices,
         SharedServices shared,
         Configuration running,
         List<DiscoveredBackend> copies,
@@ -63,7 +63,7 @@ public record DiscoveredState(
     public static DiscoveredState of(
             Configuration files,
             SharedServices.Input known,
-            HopChoices choices,
+            HopSelector choices,
             SharedServices shared,
             Optional<DiscoveredState> before,
             Instant now) {
@@ -97,7 +97,7 @@ public record DiscoveredState(
         return of(
                 files,
                 new SharedServices.Input(Map.of(), Map.of(), KnownHops.NOTHING, "", DeadAndRenamedNodes.ALL_ALIVE),
-                HopChoices.of(files.settings(), files.registry(), Map.of(), KnownHops.NOTHING),
+                HopSelector.of(files.settings(), files.registry(), Map.of(), KnownHops.NOTHING),
                 new SharedServices(List.of(), List.of(), List.of(), files.registry()),
                 Optional.empty(),
                 files.at());

@@ -7,12 +7,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.services.AccessControlMismatch;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 
@@ -39,7 +39,7 @@ record OwnerMismatchCauses(NodeName self, DiscoveredState state, Instant now) {
                 .distinct();
     }
 
-    private Optional<Cause> ofRefusal(Refusal refusal) {
+    private Optional<Cause> ofRefusal(RejectedClaim refusal) {
         Claim claim = refusal.claim();
         boolean own = claim.node().equals(self);
         boolean shown =
@@ -102,7 +102,7 @@ record OwnerMismatchCauses(NodeName self, DiscoveredState state, Instant now) {
                 .findFirst();
     }
 
-    private Stream<RouteVariant> variants(SharedRoute route) {
+    private Stream<EntryPointForwarding> variants(SharedRoute route) {
         return state
                 .running()
                 .registry()

@@ -7,14 +7,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OfService;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination.OtherRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -48,7 +48,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                                 .filter(one -> request.by(one.rule()) == wanted)
                                 .sorted(ORDER)))
                 .findFirst();
-        return ConfiguredClaim.of(state.files().registry(), request)
+        return ConfiguredServiceMatch.of(state.files().registry(), request)
                 .filter(written -> first.filter(written::losesTo).isEmpty())
                 .<RequestDestination>map(
                         written -> new OfService(written.service().name()))
@@ -90,7 +90,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                 .filter(route -> !isExcepted(route, scheme))
                 .flatMap(route -> route.owners().values().stream()
                         .flatMap(owner -> owner.variant(scheme).stream())
-                        .map(OfferedVariant::priority)
+                        .map(OfferedSchemeRouter::priority)
                         .min(Comparator.naturalOrder())
                         .map(priority -> new Candidate(
                                 Rule.asWritten(route.route().rule()),
@@ -121,7 +121,7 @@ record RequestRouterMatcher(DiscoveredState state, List<LocalOnlyRouter> home, E
                         new OtherRouter("is refused here: " + RuleRedactor.of(closed.rule()) + " " + why(closed))));
     }
 
-    private String why(Forwarding.Closed closed) {
+    private String why(NodeForwardingConfig.Closed closed) {
         return state.shared().unserved().stream()
                 .filter(one -> one.requests().equals(closed)
                         || (closed.host().isPattern()

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
-import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -43,7 +43,7 @@ public record TraefikPollResult(
             BooleanSupplier tlsChallenge) {
         EntryPoints names = NodePublicEntryPoints.find(edge, settings.traefik(), config.entryPoints())
                 .names();
-        EdgeSettings found = EdgeSettings.read(config, names);
+        MultiHopTraefikSettings found = MultiHopTraefikSettings.read(config, names);
         TraefikForwardingAdvice advice = new TraefikForwardingAdvice(
                 found,
                 !found.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),

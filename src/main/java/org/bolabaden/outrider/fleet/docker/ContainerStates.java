@@ -32,7 +32,7 @@ public record ContainerStates(
         Map<String, ContainerState> byRequest,
         List<Asker> askers,
         Set<String> ofOneOffs,
-        List<ContainerChange> changes,
+        List<ContainerInTransition> changes,
         ContainerLifecycleInfo news) {
 
     /**
@@ -88,7 +88,7 @@ public record ContainerStates(
         return new ContainerStates(states, askers, ofOneOffs, List.of(), ContainerLifecycleInfo.NONE);
     }
 
-    ContainerStates with(List<ContainerChange> present) {
+    ContainerStates with(List<ContainerInTransition> present) {
         return new ContainerStates(byRequest, askers, ofOneOffs, present, news);
     }
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Follows the containers that Docker runs on this node, on a thread of its own. It subscribes to events first and lists
@@ -39,13 +39,13 @@ public final class DockerStage implements Stage {
     private final Runnable eventListener;
     private final EventSink events;
     private final InstantSource clock;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private volatile Optional<Path> socket = Optional.empty();
     private volatile Optional<NodeContainers> seen = Optional.empty();
     private volatile boolean heard;
     private boolean working;
     // The fields below are used only by the worker's thread.
-    private final ContainerChanges changes = new ContainerChanges();
+    private final ContainerTransitionTracker changes = new ContainerTransitionTracker();
     private final ExitDetails exits = new ExitDetails();
     private final GracefulUpdates updates = new GracefulUpdates();
     private final AutoRemovedCrashes crashes = new AutoRemovedCrashes();
@@ -72,7 +72,7 @@ public final class DockerStage implements Stage {
         this.eventListener = eventListener;
         this.events = events;
         this.clock = clock;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "docker",
                 LONGEST_TURN,
                 AFTER_FAULT,

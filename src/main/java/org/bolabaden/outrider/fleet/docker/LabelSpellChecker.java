@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigValueType;
 import org.bolabaden.outrider.fleet.traefik.model.DynamicConfigSchema;
 
@@ -65,7 +65,7 @@ public final class LabelSpellChecker {
         if (exact != null) {
             return step(keys.getFirst(), exact, rest(keys), mayInsert);
         }
-        return NearestName.of(plain, List.copyOf(children.keySet()))
+        return SpellingSuggester.of(plain, List.copyOf(children.keySet()))
                 .flatMap(near -> step(near, Objects.requireNonNull(children.get(near)), rest(keys), mayInsert))
                 .or(() -> mayInsert ? withMissingKey(children, keys) : Optional.empty());
     }

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param settings those of the running containers, and of those that have just stopped
  * @param stopped when each of the latter stopped
  */
-public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant> stopped) {
+public record LabelledRouters(Map<String, ReplicaMode> settings, Map<String, Instant> stopped) {
 
     /** The state in which no label says anything. */
     public static final LabelledRouters NONE = new LabelledRouters(Map.of(), Map.of());
@@ -29,14 +29,14 @@ public record LabelledRouters(Map<String, Copies> settings, Map<String, Instant>
     private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
 
     /** Starts with the settings that an earlier process saved. Docker's first answer replaces them. */
-    public static LabelledRouters restored(Map<String, Copies> saved) {
+    public static LabelledRouters restored(Map<String, ReplicaMode> saved) {
         return new LabelledRouters(
                 saved, saved.keySet().stream().collect(Collectors.toMap(name -> name, _ -> Instant.EPOCH)));
     }
 
     /** Takes the settings of the containers that run now. */
-    public LabelledRouters after(Map<String, Copies> running, Instant now) {
-        Map<String, Copies> all = new HashMap<>(running);
+    public LabelledRouters after(Map<String, ReplicaMode> running, Instant now) {
+        Map<String, ReplicaMode> all = new HashMap<>(running);
         Map<String, Instant> lately = new HashMap<>();
         settings.forEach((name, setting) -> {
             Instant since = stopped.getOrDefault(name, now);

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.HostName;
 
 /**
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostName;
 public record NodeContainers(
         List<PublishedService> offers,
         List<NotReached> home,
-        Map<String, Copies> routers,
+        Map<String, ReplicaMode> routers,
         List<Container> running,
         Optional<ContainerStates> states) {
 
@@ -47,14 +47,14 @@ public record NodeContainers(
          *
          * @param address the address at which the other nodes reach that node
          */
-        public NameFault fault(NodeName node, Optional<String> address) {
+        public HostNameFault fault(NodeName node, Optional<String> address) {
             Optional<String> host = Optional.of(label)
                     .filter(text -> text.startsWith("outrider.http="))
                     .map(text -> text.replaceAll("^[^=]*=|:.*", "").strip().toLowerCase(Locale.ROOT))
                     .filter(HostName::isValid);
-            return new NameFault(
+            return new HostNameFault(
                     host.orElse(container),
-                    new StepFault(
+                    new RequestPathStepFault(
                             RequestPathStep.OWNER_ROUTER,
                             "own_label",
                             toPublish.isPresent()
@@ -78,7 +78,7 @@ public record NodeContainers(
     }
 
     /** Creates the services of containers of which nothing else is known. */
-    public NodeContainers(List<PublishedService> offers, List<NotReached> home, Map<String, Copies> routers) {
+    public NodeContainers(List<PublishedService> offers, List<NotReached> home, Map<String, ReplicaMode> routers) {
         this(offers, home, routers, List.of());
     }
 
@@ -86,7 +86,7 @@ public record NodeContainers(
     public NodeContainers(
             List<PublishedService> offers,
             List<NotReached> home,
-            Map<String, Copies> routers,
+            Map<String, ReplicaMode> routers,
             List<Container> running) {
         this(offers, home, routers, running, Optional.empty());
     }

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.Copies;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  *       another one
  *   <li>{@code outrider.tcp.public=2222:22}: the same, at the nodes' public addresses too
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
- *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link Copies}, for all that the container serves
+ *   <li>{@code outrider.copies=one-at-a-time}: a word of {@link ReplicaMode}, for all that the container serves
  *   <li>{@code outrider.check=/health}, or {@code off}: see {@link CheckLabels}
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
@@ -54,7 +54,7 @@ public final class OutriderLabels {
 
     private final List<PublishedService> offers = new ArrayList<>();
     private final List<NodeContainers.NotReached> home = new ArrayList<>();
-    private final Map<String, Copies> routers = new HashMap<>();
+    private final Map<String, ReplicaMode> routers = new HashMap<>();
 
     private OutriderLabels() {}
 
@@ -63,9 +63,9 @@ public final class OutriderLabels {
         for (Container container : containers) {
             boolean shared =
                     !container.label(ENABLE).orElse("true").equalsIgnoreCase("false") && labels.understands(container);
-            Copies said = shared ? copies(container) : Copies.THIS_NODE_ONLY;
+            ReplicaMode said = shared ? copies(container) : ReplicaMode.THIS_NODE_ONLY;
             if (said.isSaid()) {
-                routersOf(container).forEach(name -> labels.routers.merge(name, said, Copies::stricter));
+                routersOf(container).forEach(name -> labels.routers.merge(name, said, ReplicaMode::stricter));
             }
             if (!said.staysAtHome() && !container.isOneOff()) {
                 container.label(TCP).ifPresent(value -> labels.tcp(container, TCP, value));
@@ -88,8 +88,8 @@ public final class OutriderLabels {
         return new CheckLabels(byRouter);
     }
 
-    static Copies copies(Container container) {
-        return container.label(COPIES).flatMap(Copies::of).orElse(Copies.UNSAID);
+    static ReplicaMode copies(Container container) {
+        return container.label(COPIES).flatMap(ReplicaMode::of).orElse(ReplicaMode.UNSAID);
     }
 
     /** Lists each label that is not understood, and returns true if there is none. */
@@ -114,7 +114,7 @@ public final class OutriderLabels {
     private void nameIfMisspelt(Container container, String label, String value) {
         Matcher parts = ASKING.matcher(label.toLowerCase(Locale.ROOT));
         if (parts.matches()
-                && NearestName.of(parts.group(1), List.of("outrider")).isPresent()) {
+                && SpellingSuggester.of(parts.group(1), List.of("outrider")).isPresent()) {
             refuse(container, label, value, "this label has no effect; expected outrider." + parts.group(2));
         }
     }
@@ -125,7 +125,7 @@ public final class OutriderLabels {
                 || label.equals(PUBLIC_TCP)
                 || label.equals(HTTP)
                 || (label.equals(CHECK) && CheckLabels.isValid(value))
-                || (label.equals(COPIES) && Copies.of(value).isPresent())
+                || (label.equals(COPIES) && ReplicaMode.of(value).isPresent())
                 || (label.equals(ENABLE) && value.equalsIgnoreCase("true"));
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.names.HostName;
@@ -33,7 +33,7 @@ public record PublishedService(
         Optional<Instant> gone,
         Optional<String> project,
         Instant since,
-        Copies copies,
+        ReplicaMode copies,
         boolean publicPort,
         List<String> unknownKeys) {
     private static final int HIGHEST_PORT = 65_535;
@@ -53,7 +53,7 @@ public record PublishedService(
             Optional<Instant> gone,
             Optional<String> project,
             Instant since) {
-        this(section, name, port, published, gone, project, since, Copies.UNSAID, false, List.of());
+        this(section, name, port, published, gone, project, since, ReplicaMode.UNSAID, false, List.of());
     }
 
     /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
@@ -121,7 +121,7 @@ public record PublishedService(
                 section, name, port, published, gone, project, when, copies, publicPort, unknownKeys);
     }
 
-    PublishedService with(Copies said) {
+    PublishedService with(ReplicaMode said) {
         return new PublishedService(
                 section, name, port, published, gone, project, since, said, publicPort, unknownKeys);
     }

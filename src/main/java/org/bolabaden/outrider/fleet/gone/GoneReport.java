@@ -8,7 +8,7 @@ import java.util.List;
  * @param missing the names that this node has lost
  * @param forgotten the notes that it knows, about the names of all nodes
  */
-public record GoneReport(List<MissingName> missing, List<ForgottenName> forgotten) {
+public record GoneReport(List<MissingName> missing, List<NameTombstone> forgotten) {
 
     /** The report of a node that has nothing to say, or of an earlier release. */
     public static final GoneReport NONE = new GoneReport(List.of(), List.of());

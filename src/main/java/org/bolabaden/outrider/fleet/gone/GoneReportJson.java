@@ -66,9 +66,9 @@ public record GoneReportJson(
 
     record Forgotten(String node, String name, Instant at, boolean over) implements SkippableRecord {
 
-        Stream<ForgottenName> read() {
+        Stream<NameTombstone> read() {
             return HostName.isValid(node) && isPlausible(at)
-                    ? Stream.of(new ForgottenName(new NodeName(node), line(name), at, over))
+                    ? Stream.of(new NameTombstone(new NodeName(node), line(name), at, over))
                     : Stream.empty();
         }
     }

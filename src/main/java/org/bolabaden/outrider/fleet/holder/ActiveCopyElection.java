@@ -20,12 +20,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param returned true if this node was off, and has not heard most nodes since
  */
 record ActiveCopyElection(
-        FleetView fleet, Contenders contenders, Map<CopyState.Of, CopyState> checked, boolean returned) {
-    boolean applyTo(Holder holder) {
+        FleetView fleet, ElectionCandidates contenders, Map<CopyEligibility.Of, CopyEligibility> checked, boolean returned) {
+    boolean applyTo(ClaimHolderRecord holder) {
         return holder.isAgreed() && contenders.word(holder).standsIn();
     }
 
-    Holder after(Holder holder) {
+    ClaimHolderRecord after(ClaimHolderRecord holder) {
         NodeName present = holder.turn().node();
         if (present.equals(fleet.self())) {
             return mayBeOutvoted(holder)
@@ -42,42 +42,42 @@ record ActiveCopyElection(
     }
 
     /** Returns true if another node may take the turn. A drained one never does, so the node in turn need not fear it. */
-    private boolean isAbandoned(Holder holder) {
+    private boolean isAbandoned(ClaimHolderRecord holder) {
         NodeName present = holder.turn().node();
         return !fleet.hears(present)
                 && (!fleet.isMember(present) || fleet.isDrainedByAnother(present) || isDownForMost(holder, present));
     }
 
     /** Returns true if the nodes that this one does not hear could have given the turn to a copy that it does not reach. */
-    boolean mayBeOutvoted(Holder holder) {
+    boolean mayBeOutvoted(ClaimHolderRecord holder) {
         NodeName present = holder.turn().node();
         return (fleet.isOutnumbered() || returned || fleet.isDrainedByAnother(present))
                 && unreached(holder).anyMatch(node -> !node.equals(present));
     }
 
     /** Returns the undrained nodes whose Outrider and whose copy both do not answer here. */
-    Stream<NodeName> unreached(Holder holder) {
+    Stream<NodeName> unreached(ClaimHolderRecord holder) {
         return Stream.concat(
                         Stream.of(holder.turn().node()),
-                        contenders.copiesOf(holder).filter(Contender::exists).map(Contender::node))
+                        contenders.copiesOf(holder).filter(ElectionCandidate::exists).map(ElectionCandidate::node))
                 .distinct()
                 .filter(node -> !fleet.hears(node) && !fleet.isDrainedHere(node) && isDown(seen(holder, node)));
     }
 
     /** Returns the nodes with a running copy: in the order of services.yaml, or else the holder's first. */
-    Stream<NodeName> order(Holder holder) {
+    Stream<NodeName> order(ClaimHolderRecord holder) {
         List<NodeName> listed = contenders.listedFor(holder.place());
         return contenders
                 .copiesOf(holder)
-                .filter(Contender::runs)
-                .map(Contender::node)
+                .filter(ElectionCandidate::runs)
+                .map(ElectionCandidate::node)
                 .distinct()
                 .sorted(Comparator.<NodeName, Integer>comparing(listed::indexOf)
                         .thenComparing(node -> !node.equals(holder.node())));
     }
 
-    private Optional<NodeName> best(Holder holder, Stream<NodeName> among) {
-        return among.filter(node -> fitness(holder, node) != CopyState.DOWN)
+    private Optional<NodeName> best(ClaimHolderRecord holder, Stream<NodeName> among) {
+        return among.filter(node -> fitness(holder, node) != CopyEligibility.DOWN)
                 .min(Comparator.comparing(node -> fitness(holder, node)))
                 .filter(node -> node.equals(holder.turn().node())
                         || runs(holder, holder.turn().node())
@@ -85,22 +85,22 @@ record ActiveCopyElection(
     }
 
     /** A copy that is not checked yet keeps the turn, and does not get it. Nor does one whose Outrider is silent. */
-    private CopyState fitness(Holder holder, NodeName node) {
+    private CopyEligibility fitness(ClaimHolderRecord holder, NodeName node) {
         NodeName present = holder.turn().node();
         if (isDownForMost(holder, node)) {
-            return CopyState.DOWN;
+            return CopyEligibility.DOWN;
         }
         if (node.equals(fleet.self()) || fleet.runsEarlierRelease(node)) {
             return seen(holder, node)
                     .orElse(
                             !node.equals(present)
-                                    ? CopyState.DOWN
-                                    : fleet.isDrained(node) ? CopyState.DRAINED : CopyState.UP);
+                                    ? CopyEligibility.DOWN
+                                    : fleet.isDrained(node) ? CopyEligibility.DRAINED : CopyEligibility.UP);
         }
-        return told(node, holder, node).filter(_ -> fleet.hears(node)).orElse(CopyState.DOWN);
+        return told(node, holder, node).filter(_ -> fleet.hears(node)).orElse(CopyEligibility.DOWN);
     }
 
-    private boolean isDownForMost(Holder holder, NodeName node) {
+    private boolean isDownForMost(ClaimHolderRecord holder, NodeName node) {
         return fleet.isMajority(Stream.concat(
                         Stream.of(seen(holder, node)),
                         fleet.peers().stream().filter(fleet::hears).map(peer -> told(peer, holder, node)))
@@ -108,21 +108,21 @@ record ActiveCopyElection(
                 .count());
     }
 
-    private Optional<CopyState> told(NodeName by, Holder holder, NodeName node) {
-        return fleet.report(by).map(report -> report.states().get(new CopyState.Of(holder.place(), node)));
+    private Optional<CopyEligibility> told(NodeName by, ClaimHolderRecord holder, NodeName node) {
+        return fleet.report(by).map(report -> report.states().get(new CopyEligibility.Of(holder.place(), node)));
     }
 
-    private static boolean isDown(Optional<CopyState> state) {
-        return state.equals(Optional.of(CopyState.DOWN));
+    private static boolean isDown(Optional<CopyEligibility> state) {
+        return state.equals(Optional.of(CopyEligibility.DOWN));
     }
 
-    boolean runs(Holder holder, NodeName node) {
+    boolean runs(ClaimHolderRecord holder, NodeName node) {
         return contenders.copiesOf(holder).anyMatch(one -> one.node().equals(node) && one.runs());
     }
 
     /** Returns what this node knows of a copy. A node that answers may not have read its containers yet, so it alone says that it has none. */
-    private Optional<CopyState> seen(Holder holder, NodeName node) {
-        Optional<Contender> copy = contenders
+    private Optional<CopyEligibility> seen(ClaimHolderRecord holder, NodeName node) {
+        Optional<ElectionCandidate> copy = contenders
                 .copiesOf(holder)
                 .filter(one -> one.node().equals(node) && one.lives())
                 .findFirst();
@@ -130,41 +130,41 @@ record ActiveCopyElection(
             boolean certain = node.equals(fleet.self())
                     ? contenders.knowsOwn(holder.place())
                     : !fleet.hears(node) || fleet.runsEarlierRelease(node);
-            return certain ? Optional.of(CopyState.DOWN) : Optional.empty();
+            return certain ? Optional.of(CopyEligibility.DOWN) : Optional.empty();
         }
         return check(copy.get())
-                .map(state -> state == CopyState.UP && failsElsewhere(copy.get()) ? CopyState.PARTLY_UP : state);
+                .map(state -> state == CopyEligibility.UP && failsElsewhere(copy.get()) ? CopyEligibility.PARTLY_UP : state);
     }
 
-    private boolean failsElsewhere(Contender copy) {
+    private boolean failsElsewhere(ElectionCandidate copy) {
         return contenders
                 .siblings(copy)
-                .anyMatch(other -> other.presence() == Contender.Presence.STOPPED
+                .anyMatch(other -> other.presence() == ElectionCandidate.Presence.STOPPED
                         || (other.runs()
                                 && check(other)
-                                        .filter(state -> state != CopyState.UP)
+                                        .filter(state -> state != CopyEligibility.UP)
                                         .isPresent()));
     }
 
-    private Optional<CopyState> check(Contender copy) {
-        return Optional.ofNullable(checked.get(new CopyState.Of(copy.place(), copy.node())));
+    private Optional<CopyEligibility> check(ElectionCandidate copy) {
+        return Optional.ofNullable(checked.get(new CopyEligibility.Of(copy.place(), copy.node())));
     }
 
     /** Returns what the peers need to know of this node's checks. */
-    Map<CopyState.Of, CopyState> toTell(Collection<Holder> holders) {
-        Map<CopyState.Of, CopyState> states = new HashMap<>();
+    Map<CopyEligibility.Of, CopyEligibility> toTell(Collection<ClaimHolderRecord> holders) {
+        Map<CopyEligibility.Of, CopyEligibility> states = new HashMap<>();
         holders.stream()
                 .filter(this::applyTo)
                 .forEach(holder -> Stream.concat(
                                 order(holder), Stream.of(holder.turn().node()))
                         .forEach(node -> seen(holder, node)
-                                .filter(state -> state == CopyState.DOWN
+                                .filter(state -> state == CopyEligibility.DOWN
                                         || (node.equals(fleet.self()) && wouldHearOfItsTurn(holder)))
-                                .ifPresent(state -> states.put(new CopyState.Of(holder.place(), node), state))));
+                                .ifPresent(state -> states.put(new CopyEligibility.Of(holder.place(), node), state))));
         return states;
     }
 
-    private boolean wouldHearOfItsTurn(Holder holder) {
+    private boolean wouldHearOfItsTurn(ClaimHolderRecord holder) {
         return fleet.hears(holder.turn().node()) || isAbandoned(holder);
     }
 }

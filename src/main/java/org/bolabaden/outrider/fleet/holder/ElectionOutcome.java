@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
@@ -21,7 +21,7 @@ public record ElectionOutcome(Map<PortOrName, Holding> byPlace) {
      * @param order the nodes with a running copy, in the order in which they get the turn
      */
     public record Holding(
-            Copies copies,
+            ReplicaMode copies,
             String service,
             Map<CopyId, Refused> refused,
             Optional<ActiveCopy> turn,

@@ -9,22 +9,22 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /** The causes for one holder whose rivals are refused, or whose record the peers have not confirmed. */
-record HolderConflictCauses(HolderDecision decision, Holder holder, Instant since) {
+record HolderConflictCauses(HolderElection decision, ClaimHolderRecord holder, Instant since) {
 
     Stream<Cause> all() {
-        List<Contender> living = contenders()
+        List<ElectionCandidate> living = contenders()
                 .filter(one -> one.lives() && one.place().equals(holder.place()))
                 .toList();
         if (living.isEmpty()) {
             return Stream.empty();
         }
-        if (decision.mayBeReplaced(holder) || holder.standing() == Holder.Standing.UNDECIDED) {
+        if (decision.mayBeReplaced(holder) || holder.standing() == ClaimHolderRecord.Standing.UNDECIDED) {
             return decision.fleet().hasAskedAll() ? Stream.of(waiting()) : Stream.empty();
         }
         return living.stream().flatMap(one -> (decision.refuses(holder, one) ? refused(one) : served(one)).stream());
     }
 
-    private Optional<Cause> refused(Contender one) {
+    private Optional<Cause> refused(ElectionCandidate one) {
         if (contenders().noneMatch(other -> other.exists() && !decision.refuses(holder, other))) {
             return Optional.of(down(one));
         }
@@ -46,7 +46,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
         return holder.place().isPort() && !holder.hasCopy(one) ? Optional.empty() : Optional.of(secondCopy(one));
     }
 
-    private Optional<Cause> served(Contender one) {
+    private Optional<Cause> served(ElectionCandidate one) {
         if (decision.isAlone()
                 && one.node().equals(decision.fleet().self())
                 && (one.copies().isSingle() || decision.ledger().knowledge() == HolderLedger.Knowledge.LOST)) {
@@ -60,7 +60,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 .map(other -> twoCopies(other, "is active for another rule of the same router as " + holder.id()));
     }
 
-    private Cause down(Contender one) {
+    private Cause down(ElectionCandidate one) {
         return Cause.ofOutage(
                 CauseKind.SECOND_COPY,
                 name() + " " + one.node(),
@@ -73,7 +73,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 List.of(name()));
     }
 
-    private Cause twoCopies(Contender one, String how) {
+    private Cause twoCopies(ElectionCandidate one, String how) {
         return Cause.ofOutage(
                 CauseKind.TWO_COPIES,
                 name(),
@@ -85,7 +85,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 List.of());
     }
 
-    private Cause secondCopy(Contender one) {
+    private Cause secondCopy(ElectionCandidate one) {
         String earlier = decision.fleet().ofEarlierRelease().stream()
                 .findFirst()
                 .map(node -> "; " + node + " runs an earlier release, which may send its clients to this copy")
@@ -127,7 +127,7 @@ record HolderConflictCauses(HolderDecision decision, Holder holder, Instant sinc
                 List.of());
     }
 
-    private Stream<Contender> contenders() {
+    private Stream<ElectionCandidate> contenders() {
         return decision.contenders().at(holder.place());
     }
 

@@ -25,9 +25,9 @@ import org.bolabaden.outrider.support.observe.LowerCaseEnum;
 public record HolderLedger(
         Knowledge knowledge,
         boolean waits,
-        Map<PortOrName, Holder> holders,
+        Map<PortOrName, ClaimHolderRecord> holders,
         List<LocalCopyInfo> notes,
-        List<Rank> ranks,
+        List<ClaimRank> ranks,
         Map<NodeName, String> addresses) {
 
     /** Long enough for a private network to come up after a boot. */
@@ -74,10 +74,10 @@ public record HolderLedger(
 
     /** Returns the ledger with the newest record that any peer has of each place. */
     public HolderLedger hearing(FleetView fleet) {
-        Stream<Holder> told = fleet.peers().stream()
+        Stream<ClaimHolderRecord> told = fleet.peers().stream()
                 .flatMap(peer -> fleet.report(peer).stream())
                 .flatMap(report -> report.holdersAmong(fleet.addresses()))
-                .filter(Holder::isAgreed);
+                .filter(ClaimHolderRecord::isAgreed);
         Stream<LocalCopyInfo> noted = Stream.concat(Stream.of(fleet.self()), fleet.peers().stream())
                 .flatMap(node -> fleet.report(node)
                         .orElseGet(this::stored)
@@ -94,8 +94,8 @@ public record HolderLedger(
                 fleet.addresses());
     }
 
-    private static Map<PortOrName, Holder> byPlace(Stream<Holder> all) {
-        return all.collect(Collectors.toMap(Holder::place, one -> one, Holder::merge));
+    private static Map<PortOrName, ClaimHolderRecord> byPlace(Stream<ClaimHolderRecord> all) {
+        return all.collect(Collectors.toMap(ClaimHolderRecord::place, one -> one, ClaimHolderRecord::merge));
     }
 
     private Knowledge knowledgeIn(FleetView fleet) {
@@ -120,19 +120,19 @@ public record HolderLedger(
                 hasHeardAPeer() ? Knowledge.RETURNED : knowledge, true, holders, notes, ranks, addresses);
     }
 
-    public HolderLedger with(List<Rank> next) {
+    public HolderLedger with(List<ClaimRank> next) {
         return new HolderLedger(knowledge, waits, holders, notes, next, addresses);
     }
 
-    HolderLedger with(Map<PortOrName, Holder> records, List<LocalCopyInfo> noted) {
+    HolderLedger with(Map<PortOrName, ClaimHolderRecord> records, List<LocalCopyInfo> noted) {
         return new HolderLedger(knowledge, waits, records, noted, ranks, addresses);
     }
 
     /** Returns the ledger in which these claims have moved up to these ranks. */
-    public HolderLedger promoting(Map<Rank.Of, Instant> heirs) {
-        Map<Rank.Of, Rank> all = new TreeMap<>(Rank.Of.ORDER);
+    public HolderLedger promoting(Map<ClaimRank.Of, Instant> heirs) {
+        Map<ClaimRank.Of, ClaimRank> all = new TreeMap<>(ClaimRank.Of.ORDER);
         ranks.forEach(rank -> all.put(rank.claim(), rank));
-        heirs.forEach((heir, since) -> all.merge(heir, Rank.first(heir, since), (last, _) -> last.at(since)));
+        heirs.forEach((heir, since) -> all.merge(heir, ClaimRank.first(heir, since), (last, _) -> last.at(since)));
         return with(List.copyOf(all.values()));
     }
 
@@ -143,7 +143,7 @@ public record HolderLedger(
                 .flatMap(holder -> holder.id().application().project());
     }
 
-    boolean hasNote(LocalCopyInfo.Kind kind, PortOrName place, Contender one) {
+    boolean hasNote(LocalCopyInfo.Kind kind, PortOrName place, ElectionCandidate one) {
         return notes.stream().anyMatch(note -> note.says(kind, place, one));
     }
 
@@ -170,12 +170,12 @@ public record HolderLedger(
         return former.equals(self) || addresses.containsKey(former)
                 ? this
                 : changed(one -> {
-                    Holder renamed = one.renamed(node -> node.equals(former) ? self : node);
+                    ClaimHolderRecord renamed = one.renamed(node -> node.equals(former) ? self : node);
                     return renamed.equals(one) || !one.isAgreed() ? renamed : renamed.inNextTerm();
                 });
     }
 
-    private HolderLedger changed(UnaryOperator<Holder> change) {
+    private HolderLedger changed(UnaryOperator<ClaimHolderRecord> change) {
         return with(byPlace(holders.values().stream().map(change)), notes);
     }
 }

@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param unsure true if the node may lack newer records itself, so that its answer ends no peer's wait
  */
 public record HolderReport(
-        List<Holder> holders,
-        List<Rank> ranks,
+        List<ClaimHolderRecord> holders,
+        List<ClaimRank> ranks,
         Map<NodeName, String> addresses,
-        Map<CopyState.Of, CopyState> states,
+        Map<CopyEligibility.Of, CopyEligibility> states,
         List<LocalCopyInfo> notes,
         boolean unsure) {
 
@@ -27,7 +27,7 @@ public record HolderReport(
             new HolderReport(List.of(), List.of(), Map.of(), Map.of(), List.of(), false);
 
     /** Returns the records with the reader's names for the nodes. */
-    Stream<Holder> holdersAmong(Map<NodeName, String> nodes) {
+    Stream<ClaimHolderRecord> holdersAmong(Map<NodeName, String> nodes) {
         return addresses.equals(nodes)
                 ? holders.stream()
                 : holders.stream().map(holder -> holder.renamed(namesAmong(nodes)));

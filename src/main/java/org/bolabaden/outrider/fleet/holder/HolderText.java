@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.holder;
 
 /** Describes one holder for the operator. */
-record HolderText(HolderDecision decision, Holder holder) {
+record HolderText(HolderElection decision, ClaimHolderRecord holder) {
     static final String OUTVOTED = "the unreachable nodes may have activated another copy";
     static final String WAITS = "this node asks the others which copy has the data, for "
             + HolderLedger.LONGEST_WAIT.toSeconds() + " s at most";
@@ -48,12 +48,12 @@ record HolderText(HolderDecision decision, Holder holder) {
         };
     }
 
-    String whyRefused(Contender one) {
+    String whyRefused(ElectionCandidate one) {
         if (decision.canBeForgotten(holder)) {
             return state() + (holder.hasEnded() ? "" : ", also while it is down") + "; " + forget()
                     + " moves its traffic to a waiting container";
         }
-        if (holder.standing() != Holder.Standing.HOLDS) {
+        if (holder.standing() != ClaimHolderRecord.Standing.HOLDS) {
             return state();
         }
         return state()

@@ -16,7 +16,7 @@ public record LocalCopyInfo(Kind kind, PortOrName place, CopyId id) {
         SERVED_TOO
     }
 
-    boolean says(Kind wanted, PortOrName at, Contender one) {
+    boolean says(Kind wanted, PortOrName at, ElectionCandidate one) {
         return kind == wanted && place.equals(at) && id.covers(one.id());
     }
 }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -33,7 +33,7 @@ public record Claim(
         Asker asker,
         Requests requests,
         Guard guard,
-        Copies copies,
+        ReplicaMode copies,
         Sharing sharing,
         Instant since,
         Optional<Instant> gone) {
@@ -103,14 +103,14 @@ public record Claim(
      * @param byAddress whether its answer may depend on the visitor's address
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
-    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress, List<AccessMiddleware> named) {
-        public static final Guard NONE = new Guard(List.of(), RouteGuard.NONE, false);
+    public record Guard(List<String> allowed, GuardMiddlewareKind middleware, boolean byAddress, List<AccessMiddleware> named) {
+        public static final Guard NONE = new Guard(List.of(), GuardMiddlewareKind.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */
-        public static final Guard OF_CONNECTIONS = new Guard(List.of(), RouteGuard.NONE, true);
+        public static final Guard OF_CONNECTIONS = new Guard(List.of(), GuardMiddlewareKind.NONE, true);
 
         /** Creates the guard of a container whose node does not name its middlewares. */
-        public Guard(List<String> allowed, RouteGuard middleware, boolean byAddress) {
+        public Guard(List<String> allowed, GuardMiddlewareKind middleware, boolean byAddress) {
             this(allowed, middleware, byAddress, List.of());
         }
 
@@ -120,7 +120,7 @@ public record Claim(
                     .filter(guard -> !guard.equals(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP))
                     .map(AccessMiddleware::toString)
                     .collect(Collectors.joining(" and "));
-            return (middleware == RouteGuard.LOGIN ? ", with authentication" : "")
+            return (middleware == GuardMiddlewareKind.LOGIN ? ", with authentication" : "")
                     + (names.isEmpty() ? "" : ", behind " + names)
                     + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
                     + (named.contains(AccessMiddleware.BYPASSED_BY_PLAIN_HTTP)
@@ -139,7 +139,7 @@ public record Claim(
 
         /** Returns false if the container has guards that its node's release does not name. */
         public boolean isNamed() {
-            return middleware == RouteGuard.NONE || !named.isEmpty();
+            return middleware == GuardMiddlewareKind.NONE || !named.isEmpty();
         }
     }
 
@@ -148,7 +148,7 @@ public record Claim(
         ClaimedHost name = new ClaimedHost(host);
         Asker label = Asker.label(Section.HTTP, host, Optional.empty());
         return new Claim(
-                name, 0, node, host, label, Requests.ALL, Guard.NONE, Copies.UNSAID, Sharing.SHARED, since, gone);
+                name, 0, node, host, label, Requests.ALL, Guard.NONE, ReplicaMode.UNSAID, Sharing.SHARED, since, gone);
     }
 
     public Source source() {

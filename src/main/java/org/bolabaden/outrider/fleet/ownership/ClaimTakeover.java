@@ -21,7 +21,7 @@ record ClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
      * Takes the host from each container on a dead node that a living container replaces. If the dead one had a guard,
      * containers that had lost the host to it before the node died stay refused.
      */
-    Stream<Refusal> refusals() {
+    Stream<RejectedClaim> refusals() {
         return claims.stream()
                 .filter(this::isReplaced)
                 .flatMap(dead -> passOn(dead, heir(dead).orElseThrow()));
@@ -52,11 +52,11 @@ record ClaimTakeover(List<Claim> claims, DeadAndRenamedNodes nodes) {
      * containers that had lost to it are refused too: they are older than the replacement, and would otherwise win the
      * host.
      */
-    private Stream<Refusal> passOn(Claim dead, Claim heir) {
-        Stream<Refusal> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
+    private Stream<RejectedClaim> passOn(Claim dead, Claim heir) {
+        Stream<RejectedClaim> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
                 .filter(claim -> claim.yieldsTo(dead) && !claim.isTwinOf(heir))
-                .map(claim -> Refusal.contested(claim, heir, nodes));
-        return Stream.concat(Stream.of(Refusal.replaced(dead, heir)), keptOut);
+                .map(claim -> RejectedClaim.contested(claim, heir, nodes));
+        return Stream.concat(Stream.of(RejectedClaim.replaced(dead, heir)), keptOut);
     }
 
     /**

@@ -16,7 +16,7 @@ final class HostNameArbiter {
     private final List<Claim> left;
     private final List<NodeName> listed;
     private final DeadAndRenamedNodes nodes;
-    private final List<Refusal> refused = new ArrayList<>();
+    private final List<RejectedClaim> refused = new ArrayList<>();
 
     /**
      * Prepares the decision on which containers serve one host name.
@@ -77,7 +77,7 @@ final class HostNameArbiter {
         } else {
             refuse(left.stream()
                     .filter(claim -> claim.source() != first.source())
-                    .map(claim -> Refusal.contested(claim, first, nodes)));
+                    .map(claim -> RejectedClaim.contested(claim, first, nodes)));
         }
     }
 
@@ -86,7 +86,7 @@ final class HostNameArbiter {
      * let in other visitors. A container that started after it had gone is its replacement. They also stay refused beside a
      * twin or a guarded replacement, which may be younger than they are.
      */
-    private Stream<Refusal> waitingForAGuardedOwner() {
+    private Stream<RejectedClaim> waitingForAGuardedOwner() {
         return left.stream()
                 .filter(gone -> !gone.runs() && gone.isGuarded())
                 .filter(gone -> replacements(gone).allMatch(Claim::isGuarded))
@@ -96,7 +96,7 @@ final class HostNameArbiter {
                         .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
                         .filter(claim -> gone.serves(EdgeScheme.HTTPS) || !claim.serves(EdgeScheme.HTTPS))
                         .filter(claim -> replacements(gone).noneMatch(claim::isTwinOf))
-                        .map(claim -> Refusal.contested(
+                        .map(claim -> RejectedClaim.contested(
                                 claim, replacements(gone).findFirst().orElse(gone), nodes)));
     }
 
@@ -135,7 +135,7 @@ final class HostNameArbiter {
                 .filter(first -> !joins(claim, first) && losesTo(claim, first))
                 .findFirst();
         if (plainHolder.isPresent()) {
-            refused.add(Refusal.contestedForPlainHttp(claim, plainHolder.get()));
+            refused.add(RejectedClaim.contestedForPlainHttp(claim, plainHolder.get()));
             enter(claim.at(EdgeScheme.HTTPS), groups);
             return;
         }
@@ -150,7 +150,7 @@ final class HostNameArbiter {
                 .filter(first -> losesTo(claim, first))
                 .findFirst()
                 .ifPresentOrElse(
-                        first -> refused.add(Refusal.contested(claim, first, nodes)),
+                        first -> refused.add(RejectedClaim.contested(claim, first, nodes)),
                         () -> groups.add(new ArrayList<>(List.of(claim))));
     }
 
@@ -177,8 +177,8 @@ final class HostNameArbiter {
                 .toList();
     }
 
-    private void refuse(Stream<Refusal> refusals) {
-        for (Refusal refusal : refusals.toList()) {
+    private void refuse(Stream<RejectedClaim> refusals) {
+        for (RejectedClaim refusal : refusals.toList()) {
             if (left.removeIf(refusal.claim()::equals)) {
                 refused.add(refusal);
             }

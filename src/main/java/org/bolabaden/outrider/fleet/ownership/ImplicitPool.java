@@ -2,7 +2,7 @@ package org.bolabaden.outrider.fleet.ownership;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -16,7 +16,7 @@ public record ImplicitPool(ServiceName service, String name, List<NodeName> node
     public enum Labels {
         OF_TRAEFIK(
                 "If the copies have data of their own, label them outrider.copies=single, one-at-a-time or this-node-only; if not, pool. Without discovery.docker, set the header "
-                        + Copies.HEADER + " by a middleware."),
+                        + ReplicaMode.HEADER + " by a middleware."),
         OF_OUTRIDER(
                 "Label databases outrider.copies=single, and copies without data outrider.copies=pool. Give two different applications different project names and ports.");
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.ownership.Refusal.Kind;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim.Kind;
 
 /**
  * Decides which claims own each host name. The first of these rules that applies to a claim refuses it:
@@ -33,7 +33,7 @@ public record NameOwners(Registry files, DeadAndRenamedNodes nodes) {
      */
     public Ownership of(Collection<Claim> claims) {
         List<List<Claim>> served = new ArrayList<>();
-        List<Refusal> refused = new ArrayList<>();
+        List<RejectedClaim> refused = new ArrayList<>();
         claims.stream()
                 .sorted(Claim.OLDEST_FIRST)
                 .collect(Collectors.groupingBy(Claim::host, TreeMap::new, Collectors.toList()))
@@ -61,14 +61,14 @@ public record NameOwners(Registry files, DeadAndRenamedNodes nodes) {
      */
     public Optional<String> whyNot(String host, NodeName node) {
         return forbidden(Claim.published(host, node, Instant.EPOCH, Optional.empty()))
-                .map(Refusal::reason);
+                .map(RejectedClaim::reason);
     }
 
-    private Optional<Refusal> forbidden(Claim claim) {
+    private Optional<RejectedClaim> forbidden(Claim claim) {
         String host = claim.host().text();
         if (!isLeftToLabels(host)) {
             return Optional.of(
-                    Refusal.of(claim, Kind.WRITTEN, "services.yaml does not allow container labels to define " + host));
+                    RejectedClaim.of(claim, Kind.WRITTEN, "services.yaml does not allow container labels to define " + host));
         }
         NodeName node = nodes.present(claim.node());
         List<NodeName> listed = listed(host);
@@ -78,17 +78,17 @@ public record NameOwners(Registry files, DeadAndRenamedNodes nodes) {
         if (!listed.isEmpty()) {
             String reason = "services.yaml gives " + host + " to " + names(listed) + "; stop the container on " + node
                     + ", or add " + node + " to the host's nodes";
-            return Optional.of(Refusal.of(claim, Kind.NOT_LISTED, reason));
+            return Optional.of(RejectedClaim.of(claim, Kind.NOT_LISTED, reason));
         }
         return files.nodes().keySet().stream()
                 .filter(other ->
                         NodeSubdomainMatcher.namesBelowDomain(host, other) && !NodeSubdomainMatcher.names(host, node))
                 .findFirst()
-                .map(other -> Refusal.of(
+                .map(other -> RejectedClaim.of(
                         claim,
                         Kind.NODE_NAME,
                         host + " has the name of the node " + other + " in it; choose another host name, or assign"
-                                + " it to a node in services.yaml: " + Refusal.owner(claim)));
+                                + " it to a node in services.yaml: " + RejectedClaim.owner(claim)));
     }
 
     private List<NodeName> listed(String host) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param served the claims that serve, the twins together; within each list in the order in which they take turns
  * @param refused the other claims, except those that are gone from a host which another claim serves
  */
-public record Ownership(List<List<Claim>> served, List<Refusal> refused) {
+public record Ownership(List<List<Claim>> served, List<RejectedClaim> refused) {
     public Ownership {
         served = List.copyOf(served);
         refused = List.copyOf(refused);
@@ -30,8 +30,8 @@ public record Ownership(List<List<Claim>> served, List<Refusal> refused) {
      */
     public Map<Claim, Instant> inheritedAges(NodeName node) {
         Map<Claim, Instant> ages = new HashMap<>();
-        for (Refusal refusal : refused) {
-            if (refusal.kind() == Refusal.Kind.CONTESTED) {
+        for (RejectedClaim refusal : refused) {
+            if (refusal.kind() == RejectedClaim.Kind.CONTESTED) {
                 refusal.holder().filter(Claim::isGuarded).stream()
                         .flatMap(holder -> served.stream()
                                 .flatMap(List::stream)

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.peers.proof.EncryptedKeyExchange;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 
@@ -147,7 +147,7 @@ public final class EncryptedPeerFetcher implements CertificatePeers, Replication
         // The whole request runs on one event loop. From this thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
                 .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(answer));
-        return HttpCaller.await(answer.future(), DEADLINE);
+        return VertxHttpClient.await(answer.future(), DEADLINE);
     }
 
     private static IOException refusal(PeerClient.Answer answer) {

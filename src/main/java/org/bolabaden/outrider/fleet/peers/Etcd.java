@@ -19,11 +19,11 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 import org.bolabaden.outrider.support.tls.VertxPemFiles;
@@ -77,7 +77,7 @@ final class Etcd {
         if (settings.login().isEmpty() || token.isPresent()) {
             return Future.succeededFuture();
         }
-        Login login = settings.login().get();
+        LoginCredentials login = settings.login().get();
         return vertx.executeBlocking(() -> SecretFile.line(login.passwordFile(), LONGEST_PASSWORD), false)
                 .compose(password -> call(
                         at,
@@ -176,7 +176,7 @@ final class Etcd {
     }
 
     private Future<HttpClientResponse> send(URI at, String path, ObjectNode body) {
-        RequestOptions request = HttpCaller.request(
+        RequestOptions request = VertxHttpClient.request(
                         HttpMethod.POST, URI.create(at.toString().replaceFirst("/+$", "") + path))
                 .putHeader("Content-Type", "application/json");
         token.ifPresent(word -> request.putHeader("Authorization", word));
@@ -195,7 +195,7 @@ final class Etcd {
     }
 
     private static Future<Buffer> whole(HttpClientResponse response) {
-        return HttpCaller.body(response, LARGEST_ANSWER)
+        return VertxHttpClient.body(response, LARGEST_ANSWER)
                 .compose(body -> body.length() < LARGEST_ANSWER
                         ? Future.succeededFuture(body)
                         : Future.failedFuture("answers without end"));

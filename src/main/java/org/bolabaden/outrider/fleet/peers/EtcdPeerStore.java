@@ -74,7 +74,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
     }
 
     private Future<Void> publishOwn(URI at) {
-        OwnStoredState report = word();
+        StoredNodeReport report = word();
         if (report == null) {
             // With no report to publish, read a key anyway, to notice when etcd is down.
             return etcd.get(at, settings.prefix() + "nodes/" + self).mapEmpty();

@@ -29,10 +29,10 @@ import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /**
- * Keeps the {@link Roster} and the calls of other nodes. It decides who is admitted, and whether this node itself was removed. Thread-safe.
+ * Keeps the {@link MemberList} and the calls of other nodes. It decides who is admitted, and whether this node itself was removed. Thread-safe.
  * It never blocks, except to read the machine's addresses.
  */
 public final class Membership {
@@ -44,13 +44,13 @@ public final class Membership {
     private final Inputs inputs;
     private final EventSink events;
     private final InstantSource clock;
-    private final RosterFile file;
+    private final MemberListFile file;
     private final StateWriter stateWriter;
-    private final RecentCalls calls = new RecentCalls();
+    private final LastIncomingPolls calls = new LastIncomingPolls();
     // The nodes that still answered when they left the list, each with the time until which it may call unremarked.
     private final Map<NodeName, Instant> leaving = new ConcurrentHashMap<>();
-    private final Published<Map<NodeName, RegistryVersion>> editions = new Published<>(Map.of());
-    private volatile Roster roster;
+    private final ObservableValue<Map<NodeName, RegistryVersion>> editions = new ObservableValue<>(Map.of());
+    private volatile MemberList roster;
     private volatile NodeSettings settings;
     private volatile NodeName self;
     private volatile Set<String> ownAddresses;
@@ -70,7 +70,7 @@ public final class Membership {
         this.inputs = inputs;
         this.events = events;
         this.clock = clock;
-        this.file = new RosterFile(stateDirectory);
+        this.file = new MemberListFile(stateDirectory);
         this.stateWriter = new StateWriter(events, "after a restart, the removed nodes would not be known");
         this.settings = settings;
         this.ownAddresses = inputs.machine().get();
@@ -81,20 +81,20 @@ public final class Membership {
         }
     }
 
-    private Roster read() {
+    private MemberList read() {
         try {
             return file.read();
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage() + "; the nodes that were removed are forgotten"));
-            return Roster.NONE;
+            return MemberList.NONE;
         }
     }
 
     /** Takes the list of nodes from the configuration. */
     public void configure(Configuration running) {
         Registry registry = running.registry();
-        Roster before = roster;
+        MemberList before = roster;
         settings = running.settings();
         self = registry.nameOf(settings.node());
         Map<NodeName, String> listed = new TreeMap<>();
@@ -171,33 +171,33 @@ public final class Membership {
     }
 
     /** Decides how a caller that knows the token is treated, and takes note of the call. */
-    public Admission admit(CallingPeerInfo call) {
-        Admission admission = judge(call);
+    public PeerAdmission admit(CallingPeerInfo call) {
+        PeerAdmission admission = judge(call);
         publishEditions();
         return admission;
     }
 
-    private Admission judge(CallingPeerInfo call) {
+    private PeerAdmission judge(CallingPeerInfo call) {
         Peers fleet = inputs.fleet().get();
-        Optional<Roster.Former> former = roster.formerAs(
+        Optional<MemberList.Former> former = roster.formerAs(
                 call, node -> fleet.of(node).filter(Peer::answersDirectly).isPresent());
         if (former.isPresent()) {
             noteRemoved(former.get().node(), call);
             if (call.withdrawn()) {
                 change(now -> now.withdrawn(call.source()));
             }
-            return Admission.REMOVED;
+            return PeerAdmission.REMOVED;
         }
         // A node of an earlier release sends no name, and may call through NAT.
-        Admission admission =
-                call.node().isEmpty() || roster.listedAs(call).isPresent() ? Admission.LISTED : Admission.UNLISTED;
+        PeerAdmission admission =
+                call.node().isEmpty() || roster.listedAs(call).isPresent() ? PeerAdmission.LISTED : PeerAdmission.UNLISTED;
         call.node().ifPresent(name -> calls.note(roster.nameOf(name), call, admission, clock.instant()));
         return admission;
     }
 
     private void noteRemoved(NodeName node, CallingPeerInfo call) {
         Instant now = clock.instant();
-        boolean begins = calls.note(node, call, Admission.REMOVED, now);
+        boolean begins = calls.note(node, call, PeerAdmission.REMOVED, now);
         Instant until = leaving.get(node);
         if (until == null ? begins : now.isAfter(until) && leaving.remove(node, until)) {
             events.emit(MembershipCauses.returned(node, call));
@@ -235,7 +235,7 @@ public final class Membership {
         Peers fleet = inputs.fleet().get();
         Map<NodeName, CallingPeerInfo> all = new TreeMap<>();
         calls.all().stream()
-                .filter(call -> call.admission() != Admission.REMOVED
+                .filter(call -> call.admission() != PeerAdmission.REMOVED
                         || !roster.listed().containsKey(call.node()))
                 .filter(call ->
                         fleet.of(call.node()).filter(Peer::answersDirectly).isEmpty())
@@ -254,12 +254,12 @@ public final class Membership {
     /** Returns what is known of the fleet's machines. It reads this machine's addresses anew. */
     public KnownNodes known() {
         readAddresses();
-        Roster now = roster;
+        MemberList now = roster;
         Map<NodeName, Set<String>> addresses = new HashMap<>(now.addresses());
         addresses.put(self, ownAddresses);
         Map<NodeName, String> callers = new HashMap<>();
         calls.all().stream()
-                .filter(call -> call.admission() == Admission.LISTED)
+                .filter(call -> call.admission() == PeerAdmission.LISTED)
                 .forEach(call -> callers.put(call.node(), call.said().source()));
         Set<NodeName> alive = new HashSet<>(inputs.fleet().get().alive());
         alive.addAll(callers.keySet());
@@ -280,9 +280,9 @@ public final class Membership {
                         .toList());
     }
 
-    private synchronized void change(UnaryOperator<Roster> step) {
-        Roster before = roster;
-        Roster after = step.apply(before);
+    private synchronized void change(UnaryOperator<MemberList> step) {
+        MemberList before = roster;
+        MemberList after = step.apply(before);
         if (after.equals(before)) {
             return;
         }

@@ -13,12 +13,12 @@ import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The causes and events about who is in the fleet. Pure. */
-record MembershipCauses(Roster roster, Peers fleet, Instant now) {
+record MembershipCauses(MemberList roster, Peers fleet, Instant now) {
     // A caller is reported after this time, in which a changed list has reached both nodes.
     private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final String UNINSTALL = "'sudo outrider uninstall --force'";
 
-    List<Cause> of(List<RecentCalls.Call> calls) {
+    List<Cause> of(List<LastIncomingPolls.Call> calls) {
         if (roster.isRemoved()) {
             return List.of(Cause.ofOutage(
                     CauseKind.REMOVED,
@@ -33,7 +33,7 @@ record MembershipCauses(Roster roster, Peers fleet, Instant now) {
         return calls.stream().flatMap(call -> of(call).stream()).toList();
     }
 
-    private Optional<Cause> of(RecentCalls.Call call) {
+    private Optional<Cause> of(LastIncomingPolls.Call call) {
         NodeName node = call.node();
         boolean lasting = !call.first().plus(SETTLING).isAfter(now);
         return switch (call.admission()) {
@@ -60,7 +60,7 @@ record MembershipCauses(Roster roster, Peers fleet, Instant now) {
     }
 
     /** A call from before the node counted as down shows no move: a node with several addresses may have died since. */
-    private Optional<Cause> elsewhere(RecentCalls.Call call) {
+    private Optional<Cause> elsewhere(LastIncomingPolls.Call call) {
         NodeName node = call.node();
         String source = call.said().source();
         boolean silent = fleet.of(node)
@@ -81,7 +81,7 @@ record MembershipCauses(Roster roster, Peers fleet, Instant now) {
         return Optional.of(Cause.ofConfiguration(kind, node.value(), title, why, next, now));
     }
 
-    static Event removal(Roster roster) {
+    static Event removal(MemberList roster) {
         return Event.warn("node_removed").reason("this node was removed from the fleet: " + whyRemoved(roster));
     }
 
@@ -100,7 +100,7 @@ record MembershipCauses(Roster roster, Peers fleet, Instant now) {
                 + ", and is denied status reports, certificate keys and services.yaml";
     }
 
-    private static String whyRemoved(Roster roster) {
+    private static String whyRemoved(MemberList roster) {
         Stream<String> by = roster.removedBy().stream().sorted().map(NodeName::value);
         return (roster.dropped() ? "its services.yaml" : "services.yaml of " + by.collect(Collectors.joining(", ")))
                 + " no longer lists it, so it serves only its own containers and publishes no DNS record";

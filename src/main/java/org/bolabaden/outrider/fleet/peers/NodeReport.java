@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.StatusSummary;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 
 /**
  * What a node tells its peers about itself. Immutable.
@@ -72,7 +72,7 @@ public record NodeReport(
         Optional<CertificateReport> certificates,
         Optional<RegistryVersion> edition,
         ClaimAgeReport ages,
-        List<NameFault> faults,
+        List<HostNameFault> faults,
         GoneReport gone,
         List<String> addresses,
         Set<String> interfaces,
@@ -154,7 +154,7 @@ public record NodeReport(
     }
 
     /** Returns a copy with these faults of names. */
-    public NodeReport withFaults(List<NameFault> found) {
+    public NodeReport withFaults(List<HostNameFault> found) {
         return NodeReportBuilder.of(this, copy -> copy.faults = found);
     }
 

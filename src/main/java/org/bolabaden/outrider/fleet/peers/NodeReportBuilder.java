@@ -19,7 +19,7 @@ import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 
 /** The parts of a {@link NodeReport} that a copy may change. */
 final class NodeReportBuilder {
@@ -35,7 +35,7 @@ final class NodeReportBuilder {
     Optional<CertificateReport> certificates;
     Optional<RegistryVersion> edition;
     ClaimAgeReport ages;
-    List<NameFault> faults;
+    List<HostNameFault> faults;
     GoneReport gone;
     List<String> addresses;
     Set<String> interfaces;

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateReportJson;
 import org.bolabaden.outrider.fleet.discovery.offers.OffersJson;
-import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.docker.services.PublishedServicesJson;
 import org.bolabaden.outrider.fleet.gone.GoneReport;
 import org.bolabaden.outrider.fleet.gone.GoneReportJson;
@@ -41,9 +41,9 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.json.JsonTrees;
@@ -118,8 +118,8 @@ public record NodeReportJson(
             boolean outage)
             implements SkippableRecord {
 
-        static FaultJson of(NameFault name) {
-            StepFault fault = name.fault();
+        static FaultJson of(HostNameFault name) {
+            RequestPathStepFault fault = name.fault();
             return new FaultJson(
                     name.host(),
                     name.service(),
@@ -132,9 +132,9 @@ public record NodeReportJson(
         }
 
         /** Returns the fault, unless it is of a step that a later release has added. */
-        Optional<NameFault> toFault() {
+        Optional<HostNameFault> toFault() {
             return LowerCaseEnum.of(RequestPathStep.values(), step)
-                    .map(known -> new NameFault(host, service, new StepFault(known, kind, title, why, next, outage)));
+                    .map(known -> new HostNameFault(host, service, new RequestPathStepFault(known, kind, title, why, next, outage)));
         }
     }
 
@@ -154,7 +154,7 @@ public record NodeReportJson(
                     .collect(Collectors.groupingBy(
                             Runs::service,
                             Collectors.flatMapping(
-                                    one -> CopyContainer.of(one.container, one.image.orElse("")).stream(),
+                                    one -> ReplicaContainerInfo.of(one.container, one.image.orElse("")).stream(),
                                     Collectors.toList()))));
         }
     }

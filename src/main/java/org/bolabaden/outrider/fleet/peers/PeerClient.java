@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
@@ -84,7 +84,7 @@ final class PeerClient implements AutoCloseable {
      */
     Future<Answer> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
         RequestOptions request =
-                HttpCaller.request(HttpMethod.GET, URI.create(url)).setConnectTimeout(within.toMillis());
+                VertxHttpClient.request(HttpMethod.GET, URI.create(url)).setConnectTimeout(within.toMillis());
         headers.forEach(request::putHeader);
         return current().compose(via -> names.request(via, request)).compose(open -> {
             open.connection().closeHandler(closed -> hungUp.run());
@@ -99,7 +99,7 @@ final class PeerClient implements AutoCloseable {
     static String why(Throwable failure) {
         return failure instanceof TimeoutException || failure instanceof ConnectTimeoutException
                 ? "no answer in time"
-                : HttpCaller.words(failure).replaceFirst(": [^ /]*/[^ /]+:[0-9]+$", "");
+                : VertxHttpClient.words(failure).replaceFirst(": [^ /]*/[^ /]+:[0-9]+$", "");
     }
 
     /** Resolves the URL's host to its addresses. */
@@ -110,7 +110,7 @@ final class PeerClient implements AutoCloseable {
     }
 
     private static Future<Answer> read(HttpClientResponse response) {
-        return HttpCaller.body(response, LARGEST)
+        return VertxHttpClient.body(response, LARGEST)
                 .compose(body -> body.length() < LARGEST
                         ? Future.succeededFuture(new Answer(
                                 response.request().connection(), response.statusCode(), response.headers(), body))

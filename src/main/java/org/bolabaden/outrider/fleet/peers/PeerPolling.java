@@ -216,7 +216,7 @@ final class PeerPolling implements AutoCloseable {
         boolean proven = settings.tokenFile().isEmpty()
                 || AuthenticationInfoHeader.read(answer.headers().get(AuthenticationInfoHeader.HEADER))
                         .isPresent();
-        return proven && answer.status() == FORBIDDEN && answer.tag().equals(Optional.of(Admission.REMOVED_TAG));
+        return proven && answer.status() == FORBIDDEN && answer.tag().equals(Optional.of(PeerAdmission.REMOVED_TAG));
     }
 
     private static String remedy(PeerClient.Answer answer) {

@@ -31,13 +31,13 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.RetriedWrite;
+import org.bolabaden.outrider.support.files.WriteRetryable;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.tls.CertificateEvents;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -47,7 +47,7 @@ import org.bolabaden.outrider.support.tls.ReloadingTlsFiles;
  * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
  * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
-public final class PeerStage implements Stage, CauseSource, RetriedWrite {
+public final class PeerStage implements Stage, CauseSource, WriteRetryable {
     private static final long LOOK_MILLIS = 2_000;
     // Listing the interfaces of a Docker host takes milliseconds, so it is done only at every fifteenth look.
     private static final int LOOKS_AN_ADDRESS_HOLDS = 15;
@@ -65,7 +65,7 @@ public final class PeerStage implements Stage, CauseSource, RetriedWrite {
     private final Map<NodeName, NodeReport> remembered;
     private final Object changing = new Object();
     private volatile Peers fleet = Peers.NONE;
-    private final Published<LatestPeerReports> facts = new Published<>(Peers.NONE.facts());
+    private final ObservableValue<LatestPeerReports> facts = new ObservableValue<>(Peers.NONE.facts());
     private volatile PeerDisagreements differences = PeerDisagreements.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
     private final BackgroundWriter rosterDisk = new BackgroundWriter("members-file");

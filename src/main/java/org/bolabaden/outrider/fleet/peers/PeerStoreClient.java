@@ -39,7 +39,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     private boolean again;
     private boolean closed;
     private @Nullable Long timer;
-    private @Nullable OwnStoredState own;
+    private @Nullable StoredNodeReport own;
     private Deadline published = Deadline.now();
 
     /** Receives the results of the store's rounds on a worker thread. Calls never overlap. */
@@ -94,7 +94,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
      */
     public final void publish(NodeReport view) {
         post(() -> {
-            OwnStoredState next = OwnStoredState.of(view);
+            StoredNodeReport next = StoredNodeReport.of(view);
             boolean news = own == null || !own.tag().equals(next.tag());
             own = next;
             published = Deadline.now();
@@ -105,7 +105,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
     }
 
     /** Returns this node's report for the store; null if none was published or it has expired. */
-    final @Nullable OwnStoredState word() {
+    final @Nullable StoredNodeReport word() {
         return published.plus(interval.multipliedBy(LIVES)).hasPassed() ? null : own;
     }
 

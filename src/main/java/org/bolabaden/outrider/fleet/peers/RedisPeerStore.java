@@ -208,7 +208,7 @@ public final class RedisPeerStore extends PeerStoreClient {
 
     /** Renews this node's keys in Redis, and stores its report if that has changed. */
     private Future<Lines> publishOwn(Lines to) {
-        OwnStoredState report = word();
+        StoredNodeReport report = word();
         if (report == null) {
             return Future.succeededFuture(to);
         }
@@ -278,7 +278,7 @@ public final class RedisPeerStore extends PeerStoreClient {
             for (int i = 0; i < now.size(); i++) {
                 if (!texts.get(i).isEmpty()) {
                     NodeName peer = now.get(i);
-                    OwnStoredState report = OwnStoredState.of(texts.get(i));
+                    StoredNodeReport report = StoredNodeReport.of(texts.get(i));
                     understood(peer, report.text()).ifPresent(view -> {
                         known.put(peer, report.tag());
                         words.put(peer, new StoredPeerState.News(view));

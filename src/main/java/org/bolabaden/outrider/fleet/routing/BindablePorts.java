@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
 import org.bolabaden.outrider.support.process.SocketOwners;
@@ -43,7 +43,7 @@ final class BindablePorts {
      * @param rendered tells whether HAProxy's files have a port, such as one of services.yaml
      */
     synchronized Set<Integer> free(
-            Set<Integer> wanted, Set<Integer> bound, TcpAddresses addresses, IntPredicate rendered) {
+            Set<Integer> wanted, Set<Integer> bound, TcpBindAddresses addresses, IntPredicate rendered) {
         ofPrograms.retainAll(wanted);
         ofHaproxy.values().removeIf(Deadline::hasPassed);
         bound.forEach(this::noteHaproxyAt);
@@ -72,7 +72,7 @@ final class BindablePorts {
         ofPrograms.clear();
     }
 
-    private static boolean hasListener(int port, TcpAddresses addresses) {
+    private static boolean hasListener(int port, TcpBindAddresses addresses) {
         try {
             return SocketOwners.read(port).isListening(addresses::overlaps);
         } catch (IOException untold) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -22,10 +22,10 @@ public final class CopyHealthSource {
     private CopyHealthSource() {}
 
     /** Returns the state of each copy of that decision which has been checked. One that is held for flapping answers, and so is up. */
-    public static Map<CopyState.Of, CopyState> of(
-            Routing decided, Function<BackendId, Optional<BackendVerdict>> verdicts, Drains drains, Instant now) {
+    public static Map<CopyEligibility.Of, CopyEligibility> of(
+            RoutingDecision decided, Function<BackendId, Optional<BackendVerdict>> verdicts, Drains drains, Instant now) {
         Registry registry = decided.running().registry();
-        Map<CopyState.Of, CopyState> states = new HashMap<>();
+        Map<CopyEligibility.Of, CopyEligibility> states = new HashMap<>();
         registry.services().values().stream()
                 .filter(service -> service.copies().standsIn())
                 .forEach(service -> {
@@ -36,7 +36,7 @@ public final class CopyHealthSource {
                         verdicts.apply(backend.id())
                                 .flatMap(verdict -> state(verdict.status(), drained))
                                 .ifPresent(state -> states.merge(
-                                        new CopyState.Of(PortOrName.of(service), backend.node()),
+                                        new CopyEligibility.Of(PortOrName.of(service), backend.node()),
                                         state,
                                         BinaryOperator.minBy(Comparator.naturalOrder())));
                     }
@@ -47,7 +47,7 @@ public final class CopyHealthSource {
                 .forEach(copies -> copies.all()
                         .forEach(copy -> state(copy.status(), copy.drained())
                                 .ifPresent(state -> states.put(
-                                        new CopyState.Of(
+                                        new CopyEligibility.Of(
                                                 PortOrName.passed(
                                                         copies.name().host(),
                                                         copies.name().port()),
@@ -56,10 +56,10 @@ public final class CopyHealthSource {
         return states;
     }
 
-    private static Optional<CopyState> state(BackendVerdict.Status status, boolean drained) {
+    private static Optional<CopyEligibility> state(BackendVerdict.Status status, boolean drained) {
         return switch (status) {
-            case UP, HELD -> Optional.of(drained ? CopyState.DRAINED : CopyState.UP);
-            case DOWN, ABSENT -> Optional.of(CopyState.DOWN);
+            case UP, HELD -> Optional.of(drained ? CopyEligibility.DRAINED : CopyEligibility.UP);
+            case DOWN, ABSENT -> Optional.of(CopyEligibility.DOWN);
             case UNVERIFIED -> Optional.empty();
         };
     }

@@ -12,10 +12,10 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.PassthroughNames;
+import org.bolabaden.outrider.fleet.discovery.PassthroughInputAdapter;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.StalledNodeChangeCauses;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
@@ -32,30 +32,30 @@ import org.bolabaden.outrider.fleet.gone.RoutedClaim;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.Event;
 
 /** The details of a decision on a node with discovery: what its stage has to do, and what the operator is told. Immutable. */
 public final class DiscoveredRouting {
 
-    private final FleetFacts facts;
+    private final FleetRoutingInput facts;
     private final DiscoveredState state;
     private final LabelledServices labelled;
     private final ImplicitPoolNames.Present served;
     private final PassthroughRouting passed;
-    private final SharedChallenges challenges;
+    private final ChallengeRelayStatus challenges;
     private final List<RoutedClaim> ownCopies;
     private final SavedRouting saved;
     private final RoutingCarryOver memory;
 
     DiscoveredRouting(
-            FleetFacts facts,
+            FleetRoutingInput facts,
             DiscoveredState state,
             LabelledServices labelled,
             ImplicitPoolNames.Present served,
             PassthroughRouting passed,
-            SharedChallenges challenges,
+            ChallengeRelayStatus challenges,
             List<RoutedClaim> ownCopies,
             SavedRouting saved,
             RoutingCarryOver memory) {
@@ -70,7 +70,7 @@ public final class DiscoveredRouting {
         this.memory = memory;
     }
 
-    FleetFacts facts() {
+    FleetRoutingInput facts() {
         return facts;
     }
 
@@ -86,7 +86,7 @@ public final class DiscoveredRouting {
         return ownCopies;
     }
 
-    SharedChallenges challenges() {
+    ChallengeRelayStatus challenges() {
         return challenges;
     }
 
@@ -128,7 +128,7 @@ public final class DiscoveredRouting {
         return Stream.of(
                         labelled.contests().causes(now).stream(),
                         state.causes(now),
-                        new UnendableSessionCauses(state.running(), passed, memory.holders.holdings()).causes(now),
+                        new UnclosableSessionCauses(state.running(), passed, memory.holders.holdings()).causes(now),
                         memory.holders.findings().flatMap(holders -> holders.causes(now)),
                         memory.gone.names().stream().flatMap(gone -> gone.causes(now)),
                         memory.pools.note(served, now).stream(),
@@ -150,11 +150,11 @@ public final class DiscoveredRouting {
     }
 
     /** Returns why names that this node asks for have no working router in its Traefik, or no service by Outrider's labels. */
-    List<NameFault> labelFaults() {
+    List<HostNameFault> labelFaults() {
         NodeName self = state.choices().self();
         Optional<String> address =
                 Optional.ofNullable(facts.files().registry().nodes().get(self)).flatMap(Node::address);
-        Stream<NameFault> ofOwnLabels = facts.own().docker().stream()
+        Stream<HostNameFault> ofOwnLabels = facts.own().docker().stream()
                 .flatMap(seen -> seen.home().stream())
                 .map(label -> label.fault(self, address));
         return Stream.concat(memory.faults.at(facts.now()).stream(), ofOwnLabels)
@@ -192,7 +192,7 @@ public final class DiscoveredRouting {
 
     /** Returns the routers of this node that no other node serves. */
     List<LocalOnlyRouter> home() {
-        return PassthroughNames.home(memory.own.traefik().home(), passed);
+        return PassthroughInputAdapter.home(memory.own.traefik().home(), passed);
     }
 
     /** Returns the advice on the settings of this node's Traefik; empty if it was never read. */

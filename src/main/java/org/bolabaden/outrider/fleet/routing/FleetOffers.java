@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.docker.services.RenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
  * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.
@@ -40,7 +40,7 @@ record FleetOffers(
     /**
      * Takes over what was heard, and forgets the nodes that have left the fleet.
      */
-    FleetOffers after(Members members, LatestPeerReports heard, OwnClaims own, Set<NodeName> dead, Instant now) {
+    FleetOffers after(ConfiguredNodes members, LatestPeerReports heard, OwnClaims own, Set<NodeName> dead, Instant now) {
         Map<NodeName, NodeOffers> nextRoutes = new TreeMap<>(routes);
         Map<NodeName, Instant> since = new HashMap<>();
         heard.offers()
@@ -56,7 +56,7 @@ record FleetOffers(
     }
 
     private Map<NodeName, List<PublishedService>> containersAfter(
-            Members members, LatestPeerReports heard, List<PublishedService> own) {
+            ConfiguredNodes members, LatestPeerReports heard, List<PublishedService> own) {
         Map<NodeName, List<PublishedService>> all = RenamedNodes.carry(containers, nodes, members.nodes());
         all.putAll(new PeerContainers(heard.containers()).understood());
         all.keySet().retainAll(members.peers());

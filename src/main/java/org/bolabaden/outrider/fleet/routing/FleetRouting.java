@@ -9,10 +9,10 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
@@ -20,19 +20,19 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.gone.GoneDecision;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.routing.names.NameTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
-import org.bolabaden.outrider.fleet.routing.services.FleetContenders;
+import org.bolabaden.outrider.fleet.routing.services.ElectionCandidateCollector;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
@@ -51,20 +51,20 @@ import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
  *   <li>The winners become services: first those of Outrider's labels, then those of Traefik's.
  *   <li>The names that cannot end their TLS here are passed through.
  *   <li>The names whose container or node is gone are judged: down, replaced, removed or forgotten.
- *   <li>The table of names, and the small files for the proxies, follow from all that ({@link RoutingResults}).
+ *   <li>The table of names, and the small files for the proxies, follow from all that ({@link RoutingDecisionAssembler}).
  * </ol>
  */
 public final class FleetRouting {
 
-    private final FleetFacts facts;
+    private final FleetRoutingInput facts;
     private final RoutingCarryOver memory;
     private final Instant now;
     private final RoutingStepCache steps;
     private final LabelledRouters labels;
     private final Configuration files;
-    private final Members members;
+    private final ConfiguredNodes members;
 
-    private FleetRouting(FleetFacts facts, RoutingCarryOver memory) {
+    private FleetRouting(FleetRoutingInput facts, RoutingCarryOver memory) {
         this.facts = facts;
         this.memory = memory;
         this.now = facts.now();
@@ -78,25 +78,25 @@ public final class FleetRouting {
                 () -> labels.addTo(facts.files(), checks));
         boolean removed = facts.peers().removed();
         this.members = steps.of(
-                Members.class,
+                ConfiguredNodes.class,
                 List.of(facts.files(), removed),
-                () -> removed ? Members.of(facts.files()).alone() : Members.of(facts.files()));
+                () -> removed ? ConfiguredNodes.of(facts.files()).alone() : ConfiguredNodes.of(facts.files()));
     }
 
     /** Decides from the present facts, and from what the last decision has left. */
-    public static Routing decide(FleetFacts facts, RoutingCarryOver memory) {
+    public static RoutingDecision decide(FleetRoutingInput facts, RoutingCarryOver memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
-            NameTable names = NameTable.of(NameTable.written(facts.files().registry()));
+            RequestedNameTable names = RequestedNameTable.of(RequestedNameTable.written(facts.files().registry()));
             PlannedRouting planned = new PlannedRouting(
                     names, List.of(), List.of(), OwnRouterFiles.none(settings), false, false, GoneNames.NONE);
-            return new Routing(facts.files(), planned, OwnReport.NONE, Optional.empty(), memory);
+            return new RoutingDecision(facts.files(), planned, LocalRoutingReport.NONE, Optional.empty(), memory);
         }
         return new FleetRouting(facts, memory).decide();
     }
 
     /** Until Docker has answered, the labels that an earlier process knew count. */
-    private static LabelledRouters labels(FleetFacts facts, LabelledRouters last) {
+    private static LabelledRouters labels(FleetRoutingInput facts, LabelledRouters last) {
         boolean asksDocker = facts.files()
                 .settings()
                 .discovery()
@@ -108,35 +108,35 @@ public final class FleetRouting {
                 .orElse(asksDocker ? last : LabelledRouters.NONE);
     }
 
-    private Routing decide() {
-        OfferSteps offering = new OfferSteps(facts, memory, files, members, steps);
+    private RoutingDecision decide() {
+        OfferCollectionSteps offering = new OfferCollectionSteps(facts, memory, files, members, steps);
         Optional<LocalSniClaims> ownNames = offering.ownNames();
         OwnClaims found = offering.own(ownNames);
         FleetClaims before = offering.before();
-        GoneLedger ledger = offering.ledger(found, before);
+        GoneNameLedger ledger = offering.ledger(found, before);
         RankedOffers offers = offering.offers(found, before, ledger);
         OwnClaims own = found.rankedAs(offers.all(), members.self());
 
         NodeAddressTransitions moves = moves(offers.all());
         DeadAndRenamedNodes nodes = moves.states(facts.links().dead());
-        HopChoices choices = choices(moves);
+        HopSelector choices = choices(moves);
 
         FleetClaims claims = claims(choices, offers.all());
         HolderStepResult held = holders(choices, claims, offers.ranks(), nodes, ledger);
         ElectionOutcome holdings = held.holdings();
-        ServiceSteps serving = new ServiceSteps(facts, memory, files, members, steps);
+        ClaimResolutionSteps serving = new ClaimResolutionSteps(facts, memory, files, members, steps);
         HostOwners owners = serving.owners(choices, claims, nodes, ledger, holdings);
         HolderStepResult holders = held.promoting(owners.inheritedRanks(members.self()));
         LabelledServices labelled = serving.labelled(offers.all(), owners, holdings, ledger);
         DiscoveredState state = serving.state(
                 labelled, moves, choices, owners, own.traefik(), new ActiveCopyAssignment(holdings, nodes));
         PassthroughRouting passed = serving.passed(ownNames, offers.all(), owners, labelled, choices, holdings);
-        SharedChallenges challenges = challenges(choices);
+        ChallengeRelayStatus challenges = challenges(choices);
 
         List<PassthroughService> passedServices = serving.passedServices(passed, state);
-        GoneDecision gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
-        RoutingResults results = new RoutingResults(facts, files, members, steps);
-        OwnReport report = results.report(own, passed, gone.ledger(), holders.report());
+        GoneNamesEvaluation gone = serving.gone(claims, state, owners, labelled, passedServices, ledger, holdings);
+        RoutingDecisionAssembler results = new RoutingDecisionAssembler(facts, files, members, steps);
+        LocalRoutingReport report = results.report(own, passed, gone.ledger(), holders.report());
         ImplicitPoolNames.Present served = steps.of(
                 ImplicitPoolNames.Present.class,
                 List.of(state, labelled, gone.ledger()),
@@ -166,7 +166,7 @@ public final class FleetRouting {
                 holders);
         DiscoveredRouting details =
                 new DiscoveredRouting(facts, state, labelled, served, passed, challenges, gone.own(), saved, next);
-        return new Routing(state.running(), planned, report, Optional.of(details), next);
+        return new RoutingDecision(state.running(), planned, report, Optional.of(details), next);
     }
 
     private NodeAddressTransitions moves(FleetOffers offers) {
@@ -179,20 +179,20 @@ public final class FleetRouting {
     }
 
     /** HAProxy refuses a file that names a missing copy of the authorities, so there is no PROXY hop without that copy. */
-    private HopChoices choices(NodeAddressTransitions moves) {
+    private HopSelector choices(NodeAddressTransitions moves) {
         boolean lacksCopy = NodeCaCertificates.isWanted(files.settings(), moves.hops())
                 && (facts.own().authorities().isEmpty() || !facts.own().authoritiesCopied());
         return steps.of(
-                HopChoices.class,
+                HopSelector.class,
                 List.of(files, moves.offers(), moves.hops(), lacksCopy),
-                () -> HopChoices.of(
+                () -> HopSelector.of(
                         files.settings(),
                         files.registry(),
                         moves.offers(),
                         lacksCopy ? moves.hops().withoutKey() : moves.hops()));
     }
 
-    private FleetClaims claims(HopChoices choices, FleetOffers offers) {
+    private FleetClaims claims(HopSelector choices, FleetOffers offers) {
         return steps.of(
                 FleetClaims.class,
                 List.of(choices.offers(), offers.containers()),
@@ -200,8 +200,8 @@ public final class FleetRouting {
     }
 
     private HolderStepResult holders(
-            HopChoices choices, FleetClaims claims, List<Rank> ranks, DeadAndRenamedNodes nodes, GoneLedger ledger) {
-        FleetContenders contenders = new FleetContenders(
+            HopSelector choices, FleetClaims claims, List<ClaimRank> ranks, DeadAndRenamedNodes nodes, GoneNameLedger ledger) {
+        ElectionCandidateCollector contenders = new ElectionCandidateCollector(
                 members.self(),
                 files.registry(),
                 claims,
@@ -219,11 +219,11 @@ public final class FleetRouting {
                         steps);
     }
 
-    private SharedChallenges challenges(HopChoices choices) {
+    private ChallengeRelayStatus challenges(HopSelector choices) {
         Optional<TraefikForwardingAdvice> traefik = facts.own().traefik().map(TraefikPollResult::advice);
         return steps.of(
-                SharedChallenges.class,
+                ChallengeRelayStatus.class,
                 List.of(files, traefik, choices),
-                () -> SharedChallenges.of(files.settings(), traefik, choices));
+                () -> ChallengeRelayStatus.of(files.settings(), traefik, choices));
     }
 }

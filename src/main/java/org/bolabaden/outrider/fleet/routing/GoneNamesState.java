@@ -14,9 +14,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.gone.GoneDecision;
-import org.bolabaden.outrider.fleet.gone.GoneEvents;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
+import org.bolabaden.outrider.fleet.gone.GoneNameEvents;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.gone.OwnMissingNames;
@@ -24,24 +24,24 @@ import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
  * What one decision leaves to the next about gone names. Immutable and pure.
  *
  * @param names the gone names; empty before the first decision of this process
  */
-record GoneNamesState(GoneLedger ledger, Optional<GoneNames> names, GoneEvents events) {
+record GoneNamesState(GoneNameLedger ledger, Optional<GoneNames> names, GoneNameEvents events) {
 
-    static GoneNamesState restored(GoneLedger saved) {
-        return new GoneNamesState(saved, Optional.empty(), GoneEvents.NONE);
+    static GoneNamesState restored(GoneNameLedger saved) {
+        return new GoneNamesState(saved, Optional.empty(), GoneNameEvents.NONE);
     }
 
-    GoneNamesState after(GoneDecision decision, Members members, Instant now) {
+    GoneNamesState after(GoneNamesEvaluation decision, ConfiguredNodes members, Instant now) {
         Predicate<NodeName> inFleet =
                 node -> node.equals(members.self()) || members.peers().contains(node);
         // What had ended before this process began is no news.
-        GoneEvents last = names.isPresent() ? events : GoneEvents.knowing(decision.names());
+        GoneNameEvents last = names.isPresent() ? events : GoneNameEvents.knowing(decision.names());
         return new GoneNamesState(decision.ledger(), Optional.of(decision.names()), last.after(decision, inFleet, now));
     }
 

@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.holder.Contenders;
+import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.FleetView;
-import org.bolabaden.outrider.fleet.holder.HolderDecision;
-import org.bolabaden.outrider.fleet.holder.HolderFindings;
+import org.bolabaden.outrider.fleet.holder.HolderElection;
+import org.bolabaden.outrider.fleet.holder.HolderElectionReporter;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
-import org.bolabaden.outrider.fleet.routing.services.FleetContenders;
+import org.bolabaden.outrider.fleet.routing.services.ElectionCandidateCollector;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 
@@ -33,7 +33,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
  */
 record HolderStepResult(
         HolderLedger ledger,
-        Optional<HolderDecision> decision,
+        Optional<HolderElection> decision,
         ElectionOutcome holdings,
         HolderReport report,
         Set<String> kept) {
@@ -56,9 +56,9 @@ record HolderStepResult(
      * @param last the services of the last decision
      */
     HolderStepResult after(
-            FleetFacts facts,
-            Members members,
-            FleetContenders offers,
+            FleetRoutingInput facts,
+            ConfiguredNodes members,
+            ElectionCandidateCollector offers,
             Optional<Registry> last,
             RoutingStepCache steps) {
         List<Boolean> read = List.of(
@@ -70,9 +70,9 @@ record HolderStepResult(
     }
 
     private HolderStepResult decided(
-            FleetFacts facts, Members members, FleetContenders offers, Optional<Registry> last) {
+            FleetRoutingInput facts, ConfiguredNodes members, ElectionCandidateCollector offers, Optional<Registry> last) {
         FleetView fleet = view(facts, members);
-        Contenders contenders = offers.all(
+        ElectionCandidates contenders = offers.all(
                 ledger.hearing(fleet),
                 !StateLossRecovery.lacksContainers(facts),
                 facts.own().traefik().isPresent());
@@ -83,13 +83,13 @@ record HolderStepResult(
                         && offers.files().service(service.name()).isEmpty())
                 .forEach(service ->
                         names.put(PortOrName.of(service), service.name().value()));
-        HolderDecision next = HolderDecision.of(
-                new HolderDecision.Before(ledger, names), fleet, contenders, facts.checked(), offers::isRemoved);
+        HolderElection next = HolderElection.of(
+                new HolderElection.Before(ledger, names), fleet, contenders, facts.checked(), offers::isRemoved);
         return new HolderStepResult(
                 next.ledger(), Optional.of(next), next.holdings(), next.report(), offers.kept(next));
     }
 
-    static FleetView view(FleetFacts facts, Members members) {
+    static FleetView view(FleetRoutingInput facts, ConfiguredNodes members) {
         Map<NodeName, String> addresses = new HashMap<>();
         members.nodes().forEach((name, node) -> node.address().ifPresent(address -> addresses.put(name, address)));
 
@@ -104,14 +104,14 @@ record HolderStepResult(
                 members.self(), members.peers(), addresses, facts.peers().holders(), drained, facts.recovering());
     }
 
-    HolderStepResult with(List<Rank> ranks) {
+    HolderStepResult with(List<ClaimRank> ranks) {
         return ranks.equals(ledger.ranks())
                 ? this
                 : new HolderStepResult(ledger.with(ranks), decision, holdings, report, kept);
     }
 
     /** Moves these claims up. That counts, and is told, from the next decision on. */
-    HolderStepResult promoting(Map<Rank.Of, Instant> heirs) {
+    HolderStepResult promoting(Map<ClaimRank.Of, Instant> heirs) {
         return heirs.isEmpty() ? this : with(ledger.promoting(heirs).ranks());
     }
 
@@ -123,7 +123,7 @@ record HolderStepResult(
         return new HolderStepResult(ledger.forgetting(places), decision, holdings, report, kept);
     }
 
-    Stream<HolderFindings> findings() {
-        return decision.map(HolderFindings::new).stream();
+    Stream<HolderElectionReporter> findings() {
+        return decision.map(HolderElectionReporter::new).stream();
     }
 }

@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 
 /**
  * The faults of this node's labels, each with the time at which it was first found. Docker and Traefik learn of a change one after the
  * other, and Traefik's providers start in any order. So a fault counts only once it has lasted. Immutable and pure.
  */
-record LabelFaultAges(Map<NameFault, Instant> since) {
+record LabelFaultAges(Map<HostNameFault, Instant> since) {
 
     static final LabelFaultAges NONE = new LabelFaultAges(Map.of());
 
@@ -19,13 +19,13 @@ record LabelFaultAges(Map<NameFault, Instant> since) {
     private static final Duration LASTING = Duration.ofSeconds(4);
 
     /** Takes the faults that are present now. */
-    LabelFaultAges after(List<NameFault> present, Instant now) {
-        Map<NameFault, Instant> next = new LinkedHashMap<>();
+    LabelFaultAges after(List<HostNameFault> present, Instant now) {
+        Map<HostNameFault, Instant> next = new LinkedHashMap<>();
         present.forEach(fault -> next.put(fault, since.getOrDefault(fault, now)));
         return new LabelFaultAges(next);
     }
 
-    List<NameFault> at(Instant now) {
+    List<HostNameFault> at(Instant now) {
         return since.entrySet().stream()
                 .filter(fault -> Duration.between(fault.getValue(), now).abs().compareTo(LASTING) >= 0)
                 .map(Map.Entry::getKey)

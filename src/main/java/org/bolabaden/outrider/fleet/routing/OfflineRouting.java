@@ -32,11 +32,11 @@ public final class OfflineRouting {
         Configuration files = new Configuration(settings, registry, now);
         // The sidecar reports an unreadable file. A command goes on without that file's services.
         SavedRouting saved = new RoutingFiles(settings.stateDir(), event -> {}).last();
-        FleetFacts facts = new FleetFacts(
+        FleetRoutingInput facts = new FleetRoutingInput(
                 files,
-                FleetFacts.OwnNode.unread(new NodeCaCertificates().text(settings)),
+                FleetRoutingInput.OwnNode.unread(new NodeCaCertificates().text(settings)),
                 LatestPeerReports.NONE,
-                new FleetFacts.LinkFacts(
+                new FleetRoutingInput.LinkFacts(
                         HopsFile.in(settings.stateDir()).read(),
                         saved.links(files),
                         saved.owners().dead()),

@@ -7,8 +7,8 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
-import org.bolabaden.outrider.fleet.discovery.hops.SharedChallenges;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
@@ -35,7 +35,7 @@ final class OwnRouterFiles {
     }
 
     /** Adds the routers with which the other nodes test their hops to this one. They stay as they are until Traefik was read. */
-    OwnRouterFiles hop(HopChoices choices) {
+    OwnRouterFiles hop(HopSelector choices) {
         if (choices.nodes().peers().isEmpty()) {
             routers.put(RouterFile.HOP, Optional.empty());
         } else if (!choices.ownEntryPoints().isEmpty()) {
@@ -47,10 +47,10 @@ final class OwnRouterFiles {
     }
 
     /** Adds the routers to the relay for HTTP-01 challenges. They stay as they are while the relay is wanted and does not listen. */
-    OwnRouterFiles challenges(SharedChallenges challenges, OptionalInt relayPort) {
-        if (challenges instanceof SharedChallenges.Relayed relayed) {
+    OwnRouterFiles challenges(ChallengeRelayStatus challenges, OptionalInt relayPort) {
+        if (challenges instanceof ChallengeRelayStatus.Relayed relayed) {
             relayPort.ifPresent(port -> keep(relayed.routers(port)));
-        } else if (challenges instanceof SharedChallenges.None) {
+        } else if (challenges instanceof ChallengeRelayStatus.None) {
             routers.put(RouterFile.CHALLENGES, Optional.empty());
         }
         return this;

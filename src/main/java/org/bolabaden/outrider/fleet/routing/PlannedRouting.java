@@ -9,9 +9,9 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
-import org.bolabaden.outrider.fleet.discovery.passthrough.Relay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelay;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.routing.names.NameTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -31,9 +31,9 @@ import org.bolabaden.outrider.plan.Plan;
  * @param gone the names whose container or node is gone
  */
 public record PlannedRouting(
-        NameTable names,
+        RequestedNameTable names,
         List<PassthroughService> passed,
-        List<Relay> relays,
+        List<HaproxyRelay> relays,
         PlannedAuxiliaryFiles files,
         boolean awaitsNodes,
         boolean recovering,
@@ -42,7 +42,7 @@ public record PlannedRouting(
 
     /** The routing of a plan that is made without a routing decision. */
     public static final PlannedRouting NONE = new PlannedRouting(
-            NameTable.EMPTY, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneNames.NONE);
+            RequestedNameTable.EMPTY, List.of(), List.of(), PlannedAuxiliaryFiles.NONE, false, false, GoneNames.NONE);
 
     /** Returns the routing that travels in the plan. */
     public static PlannedRouting of(Plan plan) {
@@ -56,7 +56,7 @@ public record PlannedRouting(
                         .map(turn -> new Relayed(
                                 relay.backend(),
                                 relay.name().serviceNames().getFirst(),
-                                relay.links().stream().map(Relay.Link::node).toList(),
+                                relay.links().stream().map(HaproxyRelay.Link::node).toList(),
                                 turn)))
                 .toList();
     }

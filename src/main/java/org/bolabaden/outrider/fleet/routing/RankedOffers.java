@@ -12,19 +12,19 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 
 /** The offers of all nodes with the holders' ranks written into them, as the later steps and earlier releases read them. Pure. */
-record RankedOffers(FleetOffers all, List<Rank> ranks) {
+record RankedOffers(FleetOffers all, List<ClaimRank> ranks) {
 
-    static RankedOffers of(FleetOffers told, List<Rank> ranks) {
+    static RankedOffers of(FleetOffers told, List<ClaimRank> ranks) {
         Map<NodeName, NodeOffers> routes = new TreeMap<>(told.routes());
         Map<NodeName, List<PublishedService>> containers = new TreeMap<>(told.containers());
         ranks.stream()
                 .filter(rank -> !rank.ended())
                 .collect(Collectors.groupingBy(
                         rank -> rank.claim().node(),
-                        Collectors.toMap(rank -> rank.claim().id(), Rank::since)))
+                        Collectors.toMap(rank -> rank.claim().id(), ClaimRank::since)))
                 .forEach((node, since) -> {
                     routes.computeIfPresent(node, (_, offers) -> ranked(offers, since));
                     containers.computeIfPresent(

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 
 /**
@@ -41,7 +41,7 @@ final class RenderedHaproxyFile {
 
     static RenderedHaproxyFile read(NodeSettings settings) {
         return new RenderedHaproxyFile(settings.templates().stream()
-                .filter(template -> template.isBuiltinOrCopy() && Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> template.isBuiltinOrCopy() && ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .map(RenderedHaproxyFile::text)
                 .collect(Collectors.joining("\n")));
     }

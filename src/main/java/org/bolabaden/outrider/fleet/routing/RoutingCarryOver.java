@@ -14,7 +14,7 @@ import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 
 /** What one decision leaves to the next. Immutable. */
@@ -63,7 +63,7 @@ public final class RoutingCarryOver {
      * @param mark becomes the mark of this node's requests, unless one was saved
      */
     public static RoutingCarryOver of(SavedRouting saved, Configuration files, HopSecret mark, Instant now) {
-        Members members = Members.of(files);
+        ConfiguredNodes members = ConfiguredNodes.of(files);
         FleetOffers offers = new FleetOffers(
                 saved.routesFor(members.self()), saved.containers().services(), members.nodes(), Map.of(), Set.of());
         return new RoutingCarryOver(

@@ -26,7 +26,7 @@ import org.bolabaden.outrider.fleet.discovery.hops.PeerReachability;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.PendingLongPolls;
@@ -37,16 +37,16 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Published;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
- * Keeps the running configuration. Its one thread collects the {@link FleetFacts}, has {@link FleetRouting} decide, and hands the
+ * Keeps the running configuration. Its one thread collects the {@link FleetRoutingInput}, has {@link FleetRouting} decide, and hands the
  * decision on. Other stages read it through the {@link RoutingView}. Without {@code discovery:} in watcher.yaml, the running
  * configuration is that of the files, and this stage starts no thread.
  */
@@ -60,18 +60,18 @@ public final class RoutingStage implements Stage, CauseSource {
     private final EventSink events;
     private final InstantSource clock;
     private final RoutingFiles disk;
-    private final FleetFactSources sources;
-    private final Worker worker;
+    private final FleetRoutingInputSources sources;
+    private final PeriodicWorker worker;
     private final Object deciding = new Object();
     private final RoutingView view;
     private final PendingLongPolls waiters = new PendingLongPolls();
     private final HealthyRoutes healthyRoutes = new HealthyRoutes(waiters::releaseAll);
 
-    private final Published<Routing> routing;
+    private final ObservableValue<RoutingDecision> routing;
     private boolean started;
 
     // Only the stage's thread uses this field.
-    private Routing handedOn;
+    private RoutingDecision handedOn;
 
     /**
      * What the stage reads and uses of the other stages.
@@ -90,7 +90,7 @@ public final class RoutingStage implements Stage, CauseSource {
             Supplier<LatestPeerReports> peers,
             Supplier<PeerReachability> contact,
             Supplier<Drains> drains,
-            Function<Routing, Map<CopyState.Of, CopyState>> checked,
+            Function<RoutingDecision, Map<CopyEligibility.Of, CopyEligibility>> checked,
             Supplier<Optional<String>> authoritiesFault,
             RouterWriter routers,
             TraefikPoller.Planning snapshots,
@@ -114,7 +114,7 @@ public final class RoutingStage implements Stage, CauseSource {
         this.followers = followers;
         this.events = events;
         this.clock = clock;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "discovery",
                 LONGEST_TURN,
                 PACE,
@@ -123,23 +123,23 @@ public final class RoutingStage implements Stage, CauseSource {
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.disk = new RoutingFiles(inputs.stateDirectory(), events);
         this.sources =
-                new FleetFactSources(inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
+                new FleetRoutingInputSources(inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new RoutingView(this::routing, sources);
         RoutingCarryOver memory = RoutingCarryOver.of(
                 disk.last(),
                 inputs.files().get(),
                 sources.rendered.mark().orElseGet(HopSecret::random),
                 clock.instant());
-        Routing first = FleetRouting.decide(sources.facts(memory, Map.of()), memory);
+        RoutingDecision first = FleetRouting.decide(sources.facts(memory, Map.of()), memory);
         first.discovered().stream()
                 .flatMap(now -> now.events(Optional.empty(), memory))
                 .forEach(events::emit);
-        this.routing = new Published<>(first, (_, next) -> next.memory().results.hadNews());
+        this.routing = new ObservableValue<>(first, (_, next) -> next.memory().results.hadNews());
         this.handedOn = first;
     }
 
     /** Returns the last decision. */
-    public Routing routing() {
+    public RoutingDecision routing() {
         return routing.get();
     }
 
@@ -166,8 +166,8 @@ public final class RoutingStage implements Stage, CauseSource {
     }
 
     private Duration turn() {
-        Routing before = handedOn;
-        Routing now = decide();
+        RoutingDecision before = handedOn;
+        RoutingDecision now = decide();
         now.discovered().map(DiscoveredRouting::state).ifPresent(this::testLinks);
         handOn(before, now);
         handedOn = now;
@@ -206,17 +206,17 @@ public final class RoutingStage implements Stage, CauseSource {
         return gone;
     }
 
-    private Routing decide() {
+    private RoutingDecision decide() {
         synchronized (deciding) {
             return decide(routing.get().memory());
         }
     }
 
-    private Routing decide(RoutingCarryOver memory) {
+    private RoutingDecision decide(RoutingCarryOver memory) {
         synchronized (deciding) {
-            Routing before = routing.get();
-            Map<CopyState.Of, CopyState> checked = inputs.checked().apply(before);
-            Routing next = FleetRouting.decide(sources.facts(memory, checked), memory);
+            RoutingDecision before = routing.get();
+            Map<CopyEligibility.Of, CopyEligibility> checked = inputs.checked().apply(before);
+            RoutingDecision next = FleetRouting.decide(sources.facts(memory, checked), memory);
             next.discovered().stream().flatMap(DiscoveredRouting::goneEvents).forEach(events::emit);
             if (next.discovered().map(sources::prepare).orElse(false)) {
                 next = FleetRouting.decide(sources.facts(next.memory(), checked), next.memory());
@@ -233,7 +233,7 @@ public final class RoutingStage implements Stage, CauseSource {
     }
 
     /** A node that has given its turn away must still know that after a crash, so the holders are saved before any peer hears of them. */
-    private void publish(Routing next) {
+    private void publish(RoutingDecision next) {
         HolderLedger holders = next.memory().holders.ledger();
         if (holders.equals(routing.get().memory().holders.ledger())) {
             routing.set(next);
@@ -252,7 +252,7 @@ public final class RoutingStage implements Stage, CauseSource {
                 LivenessTarget.ofPeers(state.files(), state.choices().offers()));
     }
 
-    private void handOn(Routing before, Routing now) {
+    private void handOn(RoutingDecision before, RoutingDecision now) {
         // This comes first, so that the peers hear of a new copy and of its condition together.
         if (!now.state().equals(before.state()) || !now.containerChanges().equals(before.containerChanges())) {
             followers.watch().run();
@@ -302,7 +302,7 @@ public final class RoutingStage implements Stage, CauseSource {
         return view.containers();
     }
 
-    public List<NameFault> labelFaults() {
+    public List<HostNameFault> labelFaults() {
         return view.labelFaults();
     }
 
@@ -312,7 +312,7 @@ public final class RoutingStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        Routing last = routing.get();
+        RoutingDecision last = routing.get();
         return Stream.concat(
                         last.discovered().stream().flatMap(details -> details.causes(now).stream()),
                         last.planned().passed().stream()
@@ -325,21 +325,21 @@ public final class RoutingStage implements Stage, CauseSource {
         sources.docker.configure(running);
         if (!started && running.settings().discovery().isPresent()) {
             started = true;
-            ownWorkers().forEach(Worker::start);
+            ownWorkers().forEach(PeriodicWorker::start);
         }
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(Worker::heartbeat));
+        return Stream.concat(sources.docker.heartbeats(), ownWorkers().map(PeriodicWorker::heartbeat));
     }
 
     @Override
     public void endRest() {
-        ownWorkers().forEach(Worker::endRest);
+        ownWorkers().forEach(PeriodicWorker::endRest);
     }
 
-    private Stream<Worker> ownWorkers() {
+    private Stream<PeriodicWorker> ownWorkers() {
         return Stream.of(worker, sources.links.worker(), sources.passing.worker());
     }
 

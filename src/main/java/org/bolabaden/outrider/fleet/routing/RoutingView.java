@@ -13,22 +13,22 @@ import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.fleet.discovery.RequestDestination;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.NodeContainers.NotReached;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 
 /** Answers other stages' questions from the last routing decision. Thread-safe, and never blocks. */
 public final class RoutingView {
 
-    private final Supplier<Routing> routing;
-    private final FleetFactSources sources;
+    private final Supplier<RoutingDecision> routing;
+    private final FleetRoutingInputSources sources;
     private final MemoizedResult<DiscoveryStatus> status = new MemoizedResult<>();
     private final MemoizedResult<ServiceContainers> serviceContainers = new MemoizedResult<>();
 
-    RoutingView(Supplier<Routing> routing, FleetFactSources sources) {
+    RoutingView(Supplier<RoutingDecision> routing, FleetRoutingInputSources sources) {
         this.routing = routing;
         this.sources = sources;
     }
@@ -73,7 +73,7 @@ public final class RoutingView {
     }
 
     /** Returns the state of each name that any node passes through. */
-    public List<PassthroughName> passed() {
+    public List<SniRouteStatus> passed() {
         return routing.get().discovered().map(now -> now.passed().names()).orElse(List.of());
     }
 
@@ -83,7 +83,7 @@ public final class RoutingView {
     }
 
     /** Returns why names that this node asks for have no working router in its Traefik; none while that cannot be read. */
-    public List<NameFault> labelFaults() {
+    public List<HostNameFault> labelFaults() {
         return sources.poller.fault().isPresent()
                 ? List.of()
                 : routing.get().discovered().map(DiscoveredRouting::labelFaults).orElse(List.of());
@@ -121,7 +121,7 @@ public final class RoutingView {
 
     /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
     public Optional<RequestDestination> taker(String asked) {
-        Routing now = routing.get();
+        RoutingDecision now = routing.get();
         return now.discovered()
                 .map(details -> details.taker(asked))
                 .orElseGet(() -> DiscoveredState.ofFiles(now.running()).taker(List.of(), asked));

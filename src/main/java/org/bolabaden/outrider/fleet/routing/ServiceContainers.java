@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.ClaimingContainers;
-import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.RoutedClaim;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */
-public record ServiceContainers(Map<String, List<CopyContainer>> byService) {
+public record ServiceContainers(Map<String, List<ReplicaContainerInfo>> byService) {
     public static final ServiceContainers NONE = new ServiceContainers(Map.of());
 
     /** Finds the containers of this node's offers. A refused container stands behind no copy. */
     static ServiceContainers of(List<RoutedClaim> own, NodeContainers docker) {
         ClaimingContainers asking = new ClaimingContainers(docker);
-        Map<String, List<CopyContainer>> found = new HashMap<>();
+        Map<String, List<ReplicaContainerInfo>> found = new HashMap<>();
         for (RoutedClaim copy : own) {
             copy.service()
                     .filter(_ -> !copy.refused())
@@ -28,12 +28,12 @@ public record ServiceContainers(Map<String, List<CopyContainer>> byService) {
         found.values().removeIf(List::isEmpty);
         found.replaceAll((_, all) -> all.stream()
                 .distinct()
-                .sorted(Comparator.comparing(CopyContainer::name))
+                .sorted(Comparator.comparing(ReplicaContainerInfo::name))
                 .toList());
         return new ServiceContainers(found);
     }
 
-    public List<CopyContainer> behind(ServiceName service) {
+    public List<ReplicaContainerInfo> behind(ServiceName service) {
         return byService.getOrDefault(service.value(), List.of());
     }
 }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -52,10 +52,10 @@ final class StateLossRecovery {
     }
 
     private static boolean isComplete(DiscoveredRouting decided, Set<NodeName> down) {
-        FleetFacts facts = decided.facts();
+        FleetRoutingInput facts = decided.facts();
         LatestPeerReports peers = facts.peers();
         boolean heard = peers.removed()
-                || Members.of(facts.files()).peers().stream()
+                || ConfiguredNodes.of(facts.files()).peers().stream()
                         .allMatch(peer -> peers.offers().containsKey(peer) || down.contains(peer));
         return heard
                 && !lacksContainers(facts)
@@ -64,7 +64,7 @@ final class StateLossRecovery {
     }
 
     /** Returns true if Docker is to be read, and has not answered this process. */
-    static boolean lacksContainers(FleetFacts facts) {
+    static boolean lacksContainers(FleetRoutingInput facts) {
         return facts.own().docker().isEmpty()
                 && facts.files()
                         .settings()

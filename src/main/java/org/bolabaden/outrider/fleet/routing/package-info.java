@@ -1,7 +1,7 @@
 /**
  * Decides who serves each name. In come the user's files, this node's Traefik and Docker, the peers' reports, the results
- * of link tests and the drains, as one {@link org.bolabaden.outrider.fleet.routing.FleetFacts}. Out goes one immutable
- * {@link org.bolabaden.outrider.fleet.routing.Routing} for the plan. {@link org.bolabaden.outrider.fleet.routing.FleetRouting}
+ * of link tests and the drains, as one {@link org.bolabaden.outrider.fleet.routing.FleetRoutingInput}. Out goes one immutable
+ * {@link org.bolabaden.outrider.fleet.routing.RoutingDecision} for the plan. {@link org.bolabaden.outrider.fleet.routing.FleetRouting}
  * is pure, and {@link org.bolabaden.outrider.fleet.routing.RoutingStage} has the thread and the state files. Nothing here writes
  * into a proxy's directory.
  */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -44,7 +44,7 @@ public record AcmeOrderRouters(
                         .at(List.of(path.secure()))
                         .withTls()
                         .inNewSyntax(oldRules))
-                .define(Kind.HTTP_SERVICE, NAME, servers("url", "http://" + listener));
+                .define(ConfigElementKind.HTTP_SERVICE, NAME, servers("url", "http://" + listener));
         path.takenEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, ALL));
         if (validating && path.barrier() != ChallengePath.Barrier.NONE) {
             path.freeEntryPoint().ifPresent(entryPoint -> take(file, entryPoint, allButTheNodes()));
@@ -54,7 +54,7 @@ public record AcmeOrderRouters(
 
     private void take(RouterFileText file, String entryPoint, String rule) {
         file.add(OwnRouter.tcp(NAME, rule, 1, NAME).at(List.of(entryPoint)))
-                .define(Kind.TCP_SERVICE, NAME, servers("address", listener.toString()));
+                .define(ConfigElementKind.TCP_SERVICE, NAME, servers("address", listener.toString()));
     }
 
     private String allButTheNodes() {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /**
  * The content of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
@@ -56,14 +56,14 @@ record ApiRouterFile(
         List<String> local = sources.stream().map(InetAddress::getHostAddress).toList();
         RouterFileText file = new RouterFileText(
                         "its own way to Traefik's API. Host name and password are new at each start.")
-                .define(Kind.TLS_OPTIONS, ":api", Map.of("alpnProtocols", List.of(ALPN)))
-                .define(Kind.HTTP_MIDDLEWARE, ":api", Map.of("compress", Map.of()))
+                .define(ConfigElementKind.TLS_OPTIONS, ":api", Map.of("alpnProtocols", List.of(ALPN)))
+                .define(ConfigElementKind.HTTP_MIDDLEWARE, ":api", Map.of("compress", Map.of()))
                 .define(
-                        Kind.HTTP_MIDDLEWARE,
+                        ConfigElementKind.HTTP_MIDDLEWARE,
                         ":api:local",
                         Map.of("ipAllowList", Map.of("sourceRange", local, "rejectStatusCode", NOT_LOCAL)))
                 .define(
-                        Kind.HTTP_MIDDLEWARE,
+                        ConfigElementKind.HTTP_MIDDLEWARE,
                         ":api:password",
                         Map.of("basicAuth", Map.of("users", List.of(key.htpasswd()))));
         Stream.concat(

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.traefik;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -56,10 +56,10 @@ public record ChallengeRouters(List<String> entryPoints, Endpoint relay, boolean
                 .add(OwnRouter.http(":acme:here", ofOutrider, PRIORITY, OWN_HANDLER)
                         .at(entryPoints))
                 .define(
-                        Kind.HTTP_SERVICE,
+                        ConfigElementKind.HTTP_SERVICE,
                         ":acme",
                         Map.of("failover", Map.of("service", ":acme:all", "fallback", OWN_HANDLER)))
-                .define(Kind.HTTP_SERVICE, ":acme:all", Map.of("loadBalancer", balancer))
+                .define(ConfigElementKind.HTTP_SERVICE, ":acme:all", Map.of("loadBalancer", balancer))
                 .text();
     }
 }

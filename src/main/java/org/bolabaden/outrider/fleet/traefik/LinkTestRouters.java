@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -79,6 +79,6 @@ public record LinkTestRouters(List<String> entryPoints, List<String> nodes, Opti
 
     private static void add(RouterFileText file, String name, String rule, List<String> entryPoints, List<?> servers) {
         file.add(OwnRouter.tcp(name, rule, PRIORITY, name).at(entryPoints).passingTlsThrough())
-                .define(Kind.TCP_SERVICE, name, Map.of("loadBalancer", Map.of("servers", servers)));
+                .define(ConfigElementKind.TCP_SERVICE, name, Map.of("loadBalancer", Map.of("servers", servers)));
     }
 }

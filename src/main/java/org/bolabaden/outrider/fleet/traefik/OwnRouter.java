@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -94,8 +94,8 @@ final class OwnRouter {
         return new OwnRouter(protocol, name, more);
     }
 
-    Kind kind() {
-        return protocol == Protocol.TCP ? Kind.TCP_ROUTER : Kind.HTTP_ROUTER;
+    ConfigElementKind kind() {
+        return protocol == Protocol.TCP ? ConfigElementKind.TCP_ROUTER : ConfigElementKind.HTTP_ROUTER;
     }
 
     String name() {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -130,7 +130,7 @@ public record PassthroughRouters(
     public String text() {
         RouterFileText file =
                 new RouterFileText("these connections are passed through to the nodes that have their names.");
-        file.define(Kind.TCP_SERVICE, CLOSED + mark, Map.of("loadBalancer", Map.of("servers", List.of())));
+        file.define(ConfigElementKind.TCP_SERVICE, CLOSED + mark, Map.of("loadBalancer", Map.of("servers", List.of())));
         Stream.concat(tcp.stream(), proofRouters()).forEach(router -> add(router, file));
         misdirected.forEach(router -> add(router, file));
         return file.text();
@@ -160,7 +160,7 @@ public record PassthroughRouters(
         router.owner()
                 .map(owner ->
                         Map.of("proxyProtocol", Map.of("version", 2), "servers", List.of(Map.of("address", owner))))
-                .ifPresent(balancer -> file.define(Kind.TCP_SERVICE, service, Map.of("loadBalancer", balancer)));
+                .ifPresent(balancer -> file.define(ConfigElementKind.TCP_SERVICE, service, Map.of("loadBalancer", balancer)));
     }
 
     /**
@@ -177,7 +177,7 @@ public record PassthroughRouters(
                         .with("middlewares", List.of(MISDIRECTED))
                         .inNewSyntax(oldRules))
                 .define(
-                        Kind.HTTP_MIDDLEWARE,
+                        ConfigElementKind.HTTP_MIDDLEWARE,
                         MISDIRECTED,
                         Map.of(
                                 "ipAllowList",

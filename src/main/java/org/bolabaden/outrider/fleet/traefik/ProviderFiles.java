@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.files.FileContent;
@@ -88,7 +88,7 @@ public final class ProviderFiles {
     /** The files that built-in templates write for Traefik. */
     static List<Path> rendered(List<Template> templates) {
         return templates.stream()
-                .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK)
                 .filter(template -> template.isBuiltinOrCopy())
                 .map(template -> template.output().toAbsolutePath().normalize())
                 .toList();

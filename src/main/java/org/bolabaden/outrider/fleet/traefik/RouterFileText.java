@@ -6,13 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.support.files.Quoting;
 
 /** Collects what one {@link RouterFile} defines, and prints it as YAML. Every text is quoted here, and nowhere else. */
 final class RouterFileText {
     private final String purpose;
-    private final Map<Kind, Map<String, Map<String, ?>>> definitions = new EnumMap<>(Kind.class);
+    private final Map<ConfigElementKind, Map<String, Map<String, ?>>> definitions = new EnumMap<>(ConfigElementKind.class);
 
     /** Begins a file whose first line tells its purpose. */
     RouterFileText(String purpose) {
@@ -24,7 +24,7 @@ final class RouterFileText {
     }
 
     /** Adds a service, a middleware or TLS options. */
-    RouterFileText define(Kind kind, String name, Map<String, ?> keys) {
+    RouterFileText define(ConfigElementKind kind, String name, Map<String, ?> keys) {
         RouterFile.requireOwnName(name);
         definitions.computeIfAbsent(kind, _ -> new LinkedHashMap<>()).put(name, keys);
         return this;

@@ -25,7 +25,7 @@ final class TraefikApiLocator {
     // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
 
-    private final ApiThroughRouter own;
+    private final RoutedApiClient own;
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
     private Map<String, String> sentKey = Map.of();
@@ -60,7 +60,7 @@ final class TraefikApiLocator {
     }
 
     TraefikApiLocator(RouterWriter writer) {
-        this.own = new ApiThroughRouter(writer);
+        this.own = new RoutedApiClient(writer);
     }
 
     /** The address that the settings give for the API. */
@@ -165,7 +165,7 @@ final class TraefikApiLocator {
             return read;
         } catch (IOException failed) {
             api.disconnect();
-            // Forget a failed connection through Outrider's own router. ApiThroughRouter then searches for a new one,
+            // Forget a failed connection through Outrider's own router. RoutedApiClient then searches for a new one,
             // and
             // pauses after a refusal.
             answering = answering.filter(last -> !last.isOwnRouter());

@@ -18,11 +18,11 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
 import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final Supplier<Optional<URI>> url;
     private final Supplier<Set<ServiceName>> services;
     private final EventSink events;
-    private final Worker worker;
+    private final PeriodicWorker worker;
 
     private final long startMillis = System.currentTimeMillis();
 
@@ -72,8 +72,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
-    private final Published<Optional<Map<String, ResponseCounts>>> responses = new Published<>(Optional.empty());
-    private final Published<RouterStatusCounts> results = new Published<>(RouterStatusCounts.NONE);
+    private final ObservableValue<Optional<Map<String, ResponseCounts>>> responses = new ObservableValue<>(Optional.empty());
+    private final ObservableValue<RouterStatusCounts> results = new ObservableValue<>(RouterStatusCounts.NONE);
 
     /**
      * One reading of Traefik's counters.
@@ -92,7 +92,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         this.url = url;
         this.services = services;
         this.events = events;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "traefik-metrics",
                 LONGEST_TURN,
                 INTERVAL,

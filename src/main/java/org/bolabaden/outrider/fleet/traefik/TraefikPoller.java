@@ -12,16 +12,16 @@ import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.support.time.Deadline;
  * <p>Without discovery it reads every five seconds, and every second while Traefik is silent. With discovery it asks for the counts and
  * for the routers in turn, each once a second. It reads everything when one of these has changed, again two seconds later, and every
  * ten seconds. For a second after an event of Docker's it asks for the counts twenty times a second. While Traefik keeps
- * connections waiting, the polls take their turns in its {@link EdgeBudget}.
+ * connections waiting, the polls take their turns in its {@link EdgeProbeBudget}.
  *
  * <p>If only Docker can change the routers, and its events have told of nothing for a while, the routers are left out. The counts are
  * still asked for every second, which finds a dead Traefik.
@@ -57,13 +57,13 @@ public final class TraefikPoller implements Stage {
     private final Supplier<Configuration> files;
     private final Planning planner;
     private final Discovering discovery;
-    private final EdgeBudget budget;
+    private final EdgeProbeBudget budget;
     private final ApiHealth health;
     private final TraefikReader reader;
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
     private final HttpsEntryPointSearch httpsSearch;
-    private final Worker worker;
-    private final AllRouters allRouters = new AllRouters(this::wakeUp);
+    private final PeriodicWorker worker;
+    private final LiveRouterQuery allRouters = new LiveRouterQuery(this::wakeUp);
     private final LoadedServices loadedServices = new LoadedServices(this::wakeUp);
     private volatile Deadline changeExpected = Deadline.now();
     private volatile Optional<Deadline> answerDue = Optional.empty();
@@ -119,7 +119,7 @@ public final class TraefikPoller implements Stage {
             RouterWriter writer,
             Planning planner,
             Discovering discovery,
-            EdgeBudget budget,
+            EdgeProbeBudget budget,
             EventSink events) {
         this.budget = budget;
         this.files = files;
@@ -128,7 +128,7 @@ public final class TraefikPoller implements Stage {
         this.httpsSearch = new HttpsEntryPointSearch(writer);
         this.planner = planner;
         this.discovery = discovery;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "traefik-poller",
                 LONGEST_TURN,
                 PACE,
@@ -141,7 +141,7 @@ public final class TraefikPoller implements Stage {
     }
 
     /** Returns the budget to which all requests to this node's Traefik are charged. */
-    public EdgeBudget budget() {
+    public EdgeProbeBudget budget() {
         return budget;
     }
 
@@ -175,12 +175,12 @@ public final class TraefikPoller implements Stage {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 
     /** Returns the reader of all routers, for callers that need Outrider's own routers too. */
-    public AllRouters allRouters() {
+    public LiveRouterQuery allRouters() {
         return allRouters;
     }
 
@@ -210,7 +210,7 @@ public final class TraefikPoller implements Stage {
         allRouters.answer(reader.api());
         loadedServices.answer(reader.api());
         answerDue = Optional.empty();
-        Duration turn = budget.spend(EdgeBudget.Cost.LIGHT);
+        Duration turn = budget.spend(EdgeProbeBudget.Cost.LIGHT);
         // A Traefik that has stopped answering is polled without a pause, so that it is soon found dead.
         if (polls && !health.isUnanswered()) {
             nextTurn = Deadline.after(turn);
@@ -310,7 +310,7 @@ public final class TraefikPoller implements Stage {
     }
 
     static boolean writesForTraefik(NodeSettings settings) {
-        return settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+        return settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
     }
 
     /** Returns true if discovery reads Traefik. A node that reads Docker may have discovery without a Traefik. */

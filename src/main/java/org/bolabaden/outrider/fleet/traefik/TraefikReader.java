@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /** Reads the user's files and Traefik's API into snapshots. While the API fails, its last answer counts. Not thread-safe. */
 final class TraefikReader {
@@ -16,7 +16,7 @@ final class TraefikReader {
     private final ProviderFiles files = new ProviderFiles();
     private final TraefikApiListReader lists = new TraefikApiListReader();
     private final ApiHealth health;
-    private final Published<TraefikSnapshot> last = new Published<>(TraefikSnapshot.NOTHING);
+    private final ObservableValue<TraefikSnapshot> last = new ObservableValue<>(TraefikSnapshot.NOTHING);
     private Optional<JsonNode> counts = Optional.empty();
 
     TraefikReader(ApiHealth health, RouterWriter writer) {
@@ -68,7 +68,7 @@ final class TraefikReader {
                     ApiKeyLookup.of(provided),
                     api -> read(api, settings, provided),
                     status ->
-                            EntryPointRefusal.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
+                            ApiRouterRefusalAdvice.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
             api().ifPresent(health::succeeded);
             if (edge.isPresent()) {
                 confineOwnRouter(settings);

@@ -7,9 +7,9 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -19,13 +19,13 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
 
-    NameFault fault() {
+    HostNameFault fault() {
         DiscoveredBackend name = symptom.name();
         boolean failsUnseen = symptom.kind() == ContainerSymptom.Kind.NO_TLS;
-        return new NameFault(
+        return new HostNameFault(
                 OfferedRoute.hostOf(name.route()),
                 Optional.of(name.backend().id().service().value()),
-                new StepFault(
+                new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
                         symptom.kind().word(),
                         "a container that Traefik cannot use",

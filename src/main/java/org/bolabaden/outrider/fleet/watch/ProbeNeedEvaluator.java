@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.verdicts.HealthTracker;
  */
 final class ProbeNeedEvaluator {
     private final EdgeWatcher edges;
-    private final OwnContainers own;
+    private final LocalContainerPortStates own;
     private final HealthTracker health;
     private List<DiscoveredBackend> followed = List.of();
     private Map<NodeName, Set<String>> healthyByNode = Map.of();
@@ -25,7 +25,7 @@ final class ProbeNeedEvaluator {
     /** The backends that their owners have stopped and begun to report as healthy. */
     record Reported(List<DiscoveredBackend> failing, List<DiscoveredBackend> healthy) {}
 
-    ProbeNeedEvaluator(EdgeWatcher edges, OwnContainers own, HealthTracker health) {
+    ProbeNeedEvaluator(EdgeWatcher edges, LocalContainerPortStates own, HealthTracker health) {
         this.edges = edges;
         this.own = own;
         this.health = health;

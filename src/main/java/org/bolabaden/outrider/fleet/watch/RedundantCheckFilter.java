@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.discovery.links.EdgeStateListener;
 import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeListener;
@@ -35,7 +35,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final EdgeWatcher edges;
     private final EdgeStateListener follower = this::onGreeting;
     private final BackendsByEdge byEdge = new BackendsByEdge();
-    private final OwnContainers own = new OwnContainers();
+    private final LocalContainerPortStates own = new LocalContainerPortStates();
     private final Map<BackendId, ContainerSymptom> symptoms = new ConcurrentHashMap<>();
     private final ReportedRoutes reported = new ReportedRoutes(this::publish);
     private final Set<BackendId> suspected = new HashSet<>();
@@ -67,7 +67,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     private final UnreadyCopyFilter gate;
     private final ProbeNeedEvaluator adviser;
     private List<DiscoveredBackend> copies = List.of();
-    private @Nullable EarlyChecks looks;
+    private @Nullable EarlyCheckScheduler looks;
     private Map<BackendId, DiscoveredBackend> names = Map.of();
 
     /**
@@ -109,7 +109,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
      */
     @Override
     public synchronized void configure(Configuration running) {
-        looks = new EarlyChecks(engine.get(), running.settings().healthChecks());
+        looks = new EarlyCheckScheduler(engine.get(), running.settings().healthChecks());
         edges.budgets().follow(running.registry().nameOf(running.settings().node()), edgesOf(running));
         follow();
         looks.soon(adviser.followed().stream()
@@ -149,7 +149,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         reported.conditions(gate.entries());
     }
 
-    private void watch(List<DiscoveredBackend> now, EarlyChecks looks) {
+    private void watch(List<DiscoveredBackend> now, EarlyCheckScheduler looks) {
         adviser.follow(now);
         Map<BackendId, DiscoveredBackend> before = names;
         names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
@@ -157,9 +157,9 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         suspected.retainAll(names.keySet());
         edges.greet(follower, byEdge.follow(now));
         List<Backend> ports = own.follow(
-                        copies.stream().filter(OwnContainers::needsPorts).toList())
+                        copies.stream().filter(LocalContainerPortStates::needsPorts).toList())
                 .toList();
-        looks.engine().beside(OwnContainers.SERVICE, ports);
+        looks.engine().beside(LocalContainerPortStates.SERVICE, ports);
         looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);
         looks.soon(now.stream()
                 .filter(name -> !name.equals(before.get(name.backend().id())))
@@ -217,21 +217,21 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
 
     @Override
     public Optional<CheckBudgetCharge> charge(Backend backend, boolean doubted) {
-        Optional<EdgeBudget> budget = edges.budgets().at(backend.address());
+        Optional<EdgeProbeBudget> budget = edges.budgets().at(backend.address());
         if (budget.isEmpty()
                 || EdgeWatcher.owns(backend)
-                || backend.id().service().equals(OwnContainers.SERVICE)) {
+                || backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
             return Optional.empty();
         }
         return Optional.of(new CheckBudgetCharge(budget.get(), urgency(backend.id(), doubted, budget.get())));
     }
 
-    private synchronized CheckBudgetCharge.Urgency urgency(BackendId id, boolean doubted, EdgeBudget budget) {
+    private synchronized CheckBudgetCharge.Urgency urgency(BackendId id, boolean doubted, EdgeProbeBudget budget) {
         DiscoveredBackend name = names.get(id);
         return health.of(id)
                 .map(known -> name == null
-                        ? CheckUrgency.ofWritten(known.state(), budget.answersLate())
-                        : CheckUrgency.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
+                        ? CheckDelayPolicy.ofWritten(known.state(), budget.answersLate())
+                        : CheckDelayPolicy.ofWatched(known.state(), suspected.contains(id) || (doubted && name.twin())))
                 .orElse(CheckBudgetCharge.Urgency.FIRST);
     }
 
@@ -241,7 +241,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         if (EdgeWatcher.owns(backend)) {
             return edges.onResult(backend, result);
         }
-        if (backend.id().service().equals(OwnContainers.SERVICE)) {
+        if (backend.id().service().equals(LocalContainerPortStates.SERVICE)) {
             return onPort(backend, result);
         }
         return gate.follows(backend.id().service()) ? onDiscovered(backend, result) : judge.onResult(backend, result);
@@ -254,8 +254,8 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
             return throughGate(backend, result);
         }
         if (own.answered(name, result)) {
-            OwnContainers.ports(name)
-                    .forEach(port -> looks().engine().probeSoon(new BackendId(OwnContainers.SERVICE, port)));
+            LocalContainerPortStates.ports(name)
+                    .forEach(port -> looks().engine().probeSoon(new BackendId(LocalContainerPortStates.SERVICE, port)));
         }
         boolean waking = own.sleeps(name) && ScaleToZeroDetector.isHeld(result);
         ProbeResult seen = SyntheticCheckResults.byRoundTrip(result, waking);
@@ -299,15 +299,15 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
     }
 
     /** Returns what the owner of a discovered backend says of it, whether or not it has a twin. Never blocks. */
-    public Optional<CopyCondition> condition(BackendId backend) {
+    public Optional<CopyUnreadyReason> condition(BackendId backend) {
         return gate.condition(backend);
     }
 
     /** Returns why containers of this node do not serve, as far as their checks show it. Never blocks. */
-    public List<NameFault> faults() {
+    public List<HostNameFault> faults() {
         return symptoms.values().stream()
                 .map(symptom -> new ContainerFaults(symptom, discovery.view().containers()).fault())
-                .sorted(Comparator.comparing(NameFault::host)
+                .sorted(Comparator.comparing(HostNameFault::host)
                         .thenComparing(fault -> fault.service().orElse("")))
                 .toList();
     }
@@ -351,7 +351,7 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         return greetings.unusualDelay(fast).or(() -> byEdge.interval(edge)).orElse(fast);
     }
 
-    private EarlyChecks looks() {
+    private EarlyCheckScheduler looks() {
         return Objects.requireNonNull(looks);
     }
 

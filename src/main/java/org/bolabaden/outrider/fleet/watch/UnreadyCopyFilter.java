@@ -19,14 +19,14 @@ import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.docker.ContainerChange;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Keeps visitors from a copy with a {@link CopyCondition} while another copy is up and has none. The condition then stands for the
+ * Keeps visitors from a copy with a {@link CopyUnreadyReason} while another copy is up and has none. The condition then stands for the
  * copy's checks. A routine one makes it absent, which takes effect at once, ends with one answer, and is no fault.
  *
  * <p>The node's whole copy is passed over, since a router to its good containers would go round their labels. The last copy is left to
@@ -52,7 +52,7 @@ final class UnreadyCopyFilter {
      * @param awaitsAnswer whether only an answer is missing to end its start
      */
     private record Finding(
-            DiscoveredBackend copy, CopyCondition condition, boolean spare, boolean certain, boolean awaitsAnswer) {
+            DiscoveredBackend copy, CopyUnreadyReason condition, boolean spare, boolean certain, boolean awaitsAnswer) {
 
         Finding withSpare() {
             return new Finding(copy, condition, true, certain, awaitsAnswer);
@@ -62,9 +62,9 @@ final class UnreadyCopyFilter {
     private static final class OwnRoute {
         final Instant first;
         Instant last;
-        List<ContainerChange> changes = List.of();
-        List<ContainerChange> passedOver = List.of();
-        List<ContainerChange> answered = List.of();
+        List<ContainerInTransition> changes = List.of();
+        List<ContainerInTransition> passedOver = List.of();
+        List<ContainerInTransition> answered = List.of();
 
         OwnRoute(Instant now) {
             first = now;
@@ -79,7 +79,7 @@ final class UnreadyCopyFilter {
 
     /** Takes the copies of all discovered routes and Docker's changes. Returns the copies to check now. */
     List<DiscoveredBackend> follow(
-            List<DiscoveredBackend> all, Set<ServiceName> inTurns, List<ContainerChange> changes, Instant now) {
+            List<DiscoveredBackend> all, Set<ServiceName> inTurns, List<ContainerInTransition> changes, Instant now) {
         copies.values().stream()
                 .flatMap(List::stream)
                 .filter(copy -> copy.backend().local())
@@ -94,7 +94,7 @@ final class UnreadyCopyFilter {
         return reviewAll(now);
     }
 
-    private static List<ContainerChange> concerning(DiscoveredBackend copy, List<ContainerChange> changes) {
+    private static List<ContainerInTransition> concerning(DiscoveredBackend copy, List<ContainerInTransition> changes) {
         String host = OfferedRoute.hostOf(copy.route());
         String router = copy.route().substring(host.length()).strip();
         String service = copy.container().map(OwnContainer::service).orElse("");
@@ -138,22 +138,22 @@ final class UnreadyCopyFilter {
     }
 
     private Optional<Finding> ofPeer(DiscoveredBackend copy) {
-        return CopyCondition.reported(reports.getOrDefault(copy.backend().node(), Set.of()), copy.route())
+        return CopyUnreadyReason.reported(reports.getOrDefault(copy.backend().node(), Set.of()), copy.route())
                 .map(condition -> new Finding(copy, condition, false, true, false));
     }
 
     private Optional<Finding> ofOwn(DiscoveredBackend copy, Instant now) {
         OwnRoute route = route(copy, now);
         // Each check of a port asks, and nearly always about one container that has not changed.
-        if (route.changes.isEmpty() && OwnContainers.ports(copy).size() < 2) {
+        if (route.changes.isEmpty() && LocalContainerPortStates.ports(copy).size() < 2) {
             return Optional.empty();
         }
-        List<ContainerChange> open = route.changes.stream()
+        List<ContainerInTransition> open = route.changes.stream()
                 .filter(change -> !route.answered.contains(change))
                 .toList();
-        LocalCopyCondition own = new LocalCopyCondition(copy.container(), open, ports.apply(copy), now);
+        LocalCopyReadiness own = new LocalCopyReadiness(copy.container(), open, ports.apply(copy), now);
         return own.condition().map(condition -> {
-            if (condition != CopyCondition.STARTING) {
+            if (condition != CopyUnreadyReason.STARTING) {
                 return new Finding(copy, condition, false, true, false);
             }
             // A successor is absent before its first request, which may take long. A node's first container already
@@ -201,12 +201,12 @@ final class UnreadyCopyFilter {
                 && (result.status() != 0 || ScaleToZeroDetector.isHeld(result));
     }
 
-    Optional<CopyCondition> condition(BackendId id) {
+    Optional<CopyUnreadyReason> condition(BackendId id) {
         return finding(id).map(Finding::condition);
     }
 
     boolean isStarting(BackendId id) {
-        return condition(id).equals(Optional.of(CopyCondition.STARTING));
+        return condition(id).equals(Optional.of(CopyUnreadyReason.STARTING));
     }
 
     /** Returns the conditions of this node's copies, for its report. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.files.BackgroundWriter;
-import org.bolabaden.outrider.support.files.RetriedWrite;
+import org.bolabaden.outrider.support.files.WriteRetryable;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -20,7 +20,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * Keeps this node's drains in memory and on the disk, and merges them with the other nodes' drains. Safe for use by
  * several threads. Methods that change drains write a file; the others never block.
  */
-public final class DrainStage implements RetriedWrite {
+public final class DrainStage implements WriteRetryable {
     private final DrainFile file;
     private final NodeName self;
     private final Supplier<? extends DrainSource> others;
@@ -30,7 +30,7 @@ public final class DrainStage implements RetriedWrite {
     private final Object changing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
-    private volatile TimedDrains held;
+    private volatile DrainsWithClockOffset held;
     // The state file is guarded by the lock "changing".
     private final StateWriter stateWriter;
 
@@ -63,7 +63,7 @@ public final class DrainStage implements RetriedWrite {
         this.events = events;
         this.clock = clock;
         this.stateWriter = new StateWriter(events, "a restart now would forget what is drained");
-        this.held = new TimedDrains(read(), steps.get());
+        this.held = new DrainsWithClockOffset(read(), steps.get());
     }
 
     private LocalDrains read() {
@@ -228,7 +228,7 @@ public final class DrainStage implements RetriedWrite {
     }
 
     private void keep(LocalDrains next) {
-        TimedDrains now = new TimedDrains(next, steps.get());
+        DrainsWithClockOffset now = new DrainsWithClockOffset(next, steps.get());
         stateWriter.write(() -> file.write(next));
         held = now;
     }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
@@ -85,9 +85,9 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
     private static Optional<String> suggestion(String text, Stream<String> names) {
         Map<String, List<String>> byLabel = names.filter(name -> !HostName.isAddress(name))
                 .collect(Collectors.groupingBy(name -> name.split("\\.", 2)[0], TreeMap::new, Collectors.toList()));
-        return NearestName.of(text.split("\\.", 2)[0], List.copyOf(byLabel.keySet()))
+        return SpellingSuggester.of(text.split("\\.", 2)[0], List.copyOf(byLabel.keySet()))
                 .map(byLabel::get)
-                .map(alike -> "; did you mean '" + NearestName.of(text, alike).orElse(alike.getFirst()) + "'?");
+                .map(alike -> "; did you mean '" + SpellingSuggester.of(text, alike).orElse(alike.getFirst()) + "'?");
     }
 
     private static String shown(String text) {

@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 
 /**
@@ -43,7 +43,7 @@ record LatencyComparison(double own, double twin) {
     /** Returns false if no request may be sent, or a login would answer it. */
     static boolean canTell(EligibleBackends twins) {
         return FrontPageProbes.canCompare(twins)
-                && twins.service().route().stream().allMatch(route -> route.guard() == RouteGuard.NONE);
+                && twins.service().route().stream().allMatch(route -> route.guard() == GuardMiddlewareKind.NONE);
     }
 
     /** Asks each copy once. The result does not wait for a copy that has lost, since its queue may be long. */

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private final Inputs inputs;
     private final Runnable replan;
     private final EventSink events;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final CounterDeltas<BackendId> haproxy = new CounterDeltas<>();
     private final TraefikOutcomes traefik = new TraefikOutcomes();
     private final MiddlewareFailures middlewares = new MiddlewareFailures();
@@ -80,7 +80,7 @@ public final class OutlierStage implements Stage, CauseSource {
     public record Inputs(
             Supplier<BackendsInRotation> rotation,
             HealthTracker health,
-            Function<Service, Balancing> balancing,
+            Function<Service, PoolBalancingConfig> balancing,
             Supplier<Optional<Map<BackendId, ResponseCounts>>> haproxy,
             Supplier<Optional<Map<String, ResponseCounts>>> traefik,
             Runnable readTraefikSoon,
@@ -107,7 +107,7 @@ public final class OutlierStage implements Stage, CauseSource {
         this.pools = new WeightedPools(inputs, faults);
         this.replan = replan;
         this.events = events;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "outliers",
                 Duration.ofMinutes(1),
                 PACE,
@@ -117,7 +117,7 @@ public final class OutlierStage implements Stage, CauseSource {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 

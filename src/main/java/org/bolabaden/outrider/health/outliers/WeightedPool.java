@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.LocalQueue;
 import org.bolabaden.outrider.health.weights.LocalQueue.Spread;
 import org.bolabaden.outrider.health.weights.PoolMember;
@@ -77,7 +77,7 @@ final class WeightedPool {
             boolean localFirst,
             boolean canShare,
             boolean twinsFillUp,
-            Balancing balancing) {
+            PoolBalancingConfig balancing) {
         boolean hasLabels() {
             return twins.service().route().isPresent();
         }
@@ -175,7 +175,7 @@ final class WeightedPool {
     private Spread spread(Facts facts, Instant now) {
         Service service = facts.twins().service();
         if (facts.hasLabels()) {
-            return service.route().orElseThrow().variants().getFirst().hopKind() == RouteVariant.HopKind.HEADERS
+            return service.route().orElseThrow().variants().getFirst().hopKind() == EntryPointForwarding.HopKind.HEADERS
                     ? Spread.BY_LOAD_TOGETHER
                     : Spread.BY_LOAD;
         }

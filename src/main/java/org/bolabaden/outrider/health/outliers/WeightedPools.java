@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.PoolShares;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -75,7 +75,7 @@ public final class WeightedPools {
                 EligibleBackends twins = EligibleBackends.of(
                         Objects.requireNonNull(rotation.services().get(service)), inputs.health()::of);
                 endRace(service, pool, now);
-                Balancing balancing = inputs.balancing().apply(twins.service());
+                PoolBalancingConfig balancing = inputs.balancing().apply(twins.service());
                 pool.step(
                         new WeightedPool.Facts(
                                 twins,

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.health.probe;
 
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 
 /** The budget to which a check is charged, and how long the check may wait for its turn. */
-public record CheckBudgetCharge(EdgeBudget budget, Urgency urgency) {
+public record CheckBudgetCharge(EdgeProbeBudget budget, Urgency urgency) {
     /** The kinds of waiting check, in the order in which they start. */
     public enum Urgency {
         /** The user has set the check's pace. It is counted, and does not wait. */

@@ -27,8 +27,8 @@ import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskReporter;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.PrimarySwitchover;
@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -62,7 +62,7 @@ public final class PrimaryStage implements Stage, CauseSource {
     private final EventSink events;
     private final InstantSource clock;
     private final PrimaryTracker tracker;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final SentinelMetrics metrics;
     private final Map<ServiceName, Deadline> quietFrom = new ConcurrentHashMap<>();
     private final Object moving = new Object();
@@ -70,7 +70,7 @@ public final class PrimaryStage implements Stage, CauseSource {
     private final PrimaryWarnings warnings = new PrimaryWarnings();
     private final DataLossWatch dataLoss = new DataLossWatch();
     private final FailoverRiskReporter failovers = new FailoverRiskReporter();
-    private volatile List<WatchedService> watches = List.of();
+    private volatile List<SinglePrimaryService> watches = List.of();
     private volatile PrimaryTracker.Snapshot inForce = new PrimaryTracker.Snapshot(Map.of());
     private final AllowedAddressPolicy addresses;
     private final Runnable whenChanged;
@@ -85,7 +85,7 @@ public final class PrimaryStage implements Stage, CauseSource {
 
     /** The services whose servers the connector asks, and which of them it asks more often. */
     private record Attention(
-            Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {}
+            Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {}
 
     /**
      * Creates the stage and loads the saved decisions; {@link #start} begins the work.
@@ -111,7 +111,7 @@ public final class PrimaryStage implements Stage, CauseSource {
         this.tracker = new PrimaryTracker(written);
         this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);
         // After an unexpected exception, the present primaries stay in force and the loop goes on.
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "primaries",
                 LONGEST_TURN,
                 CALM,
@@ -139,12 +139,12 @@ public final class PrimaryStage implements Stage, CauseSource {
     @Override
     public void configure(Configuration running) {
         follow(running.registry().services().values().stream()
-                .flatMap(service -> WatchedService.of(service).stream())
+                .flatMap(service -> SinglePrimaryService.of(service).stream())
                 .toList());
     }
 
     /** Replaces the set of services whose primaries are tracked. */
-    void follow(List<WatchedService> services) {
+    void follow(List<SinglePrimaryService> services) {
         watches = List.copyOf(services);
         tracker.follow(watches, clock.instant());
         publish();
@@ -179,7 +179,7 @@ public final class PrimaryStage implements Stage, CauseSource {
     }
 
     /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
-    public void heard(ServiceUpdate signal) {
+    public void heard(PrimarySignalMessage signal) {
         quietFrom.put(signal.service(), Deadline.after(QUIET));
         if (!(signal.signal() instanceof SentinelUpdate.Viewed || signal.signal() instanceof SentinelUpdate.Answered)) {
             worker.endRest();
@@ -187,7 +187,7 @@ public final class PrimaryStage implements Stage, CauseSource {
         accept(signal);
     }
 
-    private void accept(ServiceUpdate signal) {
+    private void accept(PrimarySignalMessage signal) {
         tracker.accept(signal).ifPresent(step -> {
             PrimaryEvents.seen(step).forEach(events::emit);
             PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
@@ -202,7 +202,7 @@ public final class PrimaryStage implements Stage, CauseSource {
      * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
      */
     public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
-        heard(new ServiceUpdate(service, new SentinelUpdate.Noted(at, kind, detail)));
+        heard(new PrimarySignalMessage(service, new SentinelUpdate.Noted(at, kind, detail)));
     }
 
     /** Returns the primary in force for each service that has one. */
@@ -237,7 +237,7 @@ public final class PrimaryStage implements Stage, CauseSource {
                 .map(Backend::address);
     }
 
-    private Optional<Endpoint> offeredAt(WatchedService watch, Predicate<BackendId> among) {
+    private Optional<Endpoint> offeredAt(SinglePrimaryService watch, Predicate<BackendId> among) {
         return Optional.ofNullable(primaries().get(watch.service()))
                 .flatMap(Primary::offered)
                 .filter(among)
@@ -273,7 +273,7 @@ public final class PrimaryStage implements Stage, CauseSource {
             ServiceName service, Predicate<BackendId> leaving, boolean forced, Consumer<String> unsafe)
             throws InterruptedException {
         synchronized (moving) {
-            Optional<WatchedService> watch = watches.stream()
+            Optional<SinglePrimaryService> watch = watches.stream()
                     .filter(one -> one.service().equals(service) && one.source() instanceof PrimarySource.Sentinels)
                     .findFirst();
             if (watch.isEmpty()) {
@@ -330,7 +330,7 @@ public final class PrimaryStage implements Stage, CauseSource {
         quietFrom.keySet().retainAll(services);
         services.stream()
                 .filter(this::isQuiet)
-                .forEach(service -> accept(new ServiceUpdate(service, new SentinelUpdate.Ticked(clock.instant()))));
+                .forEach(service -> accept(new PrimarySignalMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
         publish();
         warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
         dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);
@@ -404,7 +404,7 @@ public final class PrimaryStage implements Stage, CauseSource {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.health.sentinel.decision.MasterTracker;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
-import org.bolabaden.outrider.health.sentinel.decision.Roles;
+import org.bolabaden.outrider.health.sentinel.decision.LastRoleReplies;
 import org.bolabaden.outrider.health.sentinel.decision.Sentinel;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
@@ -131,7 +131,7 @@ public record PrimaryStatus(
     private static List<OfServer> servers(PrimaryDetector detector, List<ConnectionStatus> reached) {
         Set<Endpoint> asked = new HashSet<>();
         List<OfServer> all = new ArrayList<>();
-        Optional<Roles> roles =
+        Optional<LastRoleReplies> roles =
                 switch (detector) {
                     case MasterTracker tracker -> Optional.of(tracker.reports().roles());
                     case RolePrimaryDetector byRole -> Optional.of(byRole.roles());

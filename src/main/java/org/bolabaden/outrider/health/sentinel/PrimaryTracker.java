@@ -22,10 +22,10 @@ import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.RolePrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.SavedPrimary;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.StaticPrimaryDetector;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverReadiness;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
@@ -48,16 +48,16 @@ public final class PrimaryTracker {
     }
 
     /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
-    public synchronized void follow(Collection<WatchedService> watches, Instant now) {
+    public synchronized void follow(Collection<SinglePrimaryService> watches, Instant now) {
         Map<ServiceName, PrimaryDetector> next = new HashMap<>();
-        for (WatchedService watch : watches) {
+        for (SinglePrimaryService watch : watches) {
             next.put(watch.service(), follow(watch, finders.get(watch.service()), now));
         }
         finders = Map.copyOf(next);
         remembered.clear();
     }
 
-    private PrimaryDetector follow(WatchedService watch, @Nullable PrimaryDetector before, Instant now) {
+    private PrimaryDetector follow(SinglePrimaryService watch, @Nullable PrimaryDetector before, Instant now) {
         return switch (watch.source()) {
             case PrimarySource.Sentinels sentinels -> {
                 TrackedMaster followed = TrackedMaster.of(watch, sentinels.settings());
@@ -84,7 +84,7 @@ public final class PrimaryTracker {
         };
     }
 
-    private static TrackedMaster withoutSentinels(WatchedService watch) {
+    private static TrackedMaster withoutSentinels(SinglePrimaryService watch) {
         return new TrackedMaster(watch.service(), "", List.of(), watch.listed(), Optional.empty());
     }
 
@@ -99,7 +99,7 @@ public final class PrimaryTracker {
      *
      * @return the detector before and after the signal; empty if the service is not tracked
      */
-    public Optional<Step> accept(ServiceUpdate signal) {
+    public Optional<Step> accept(PrimarySignalMessage signal) {
         return change(signal.service(), detector -> detector.next(signal.signal()));
     }
 

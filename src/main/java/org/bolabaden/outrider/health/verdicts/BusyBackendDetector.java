@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth.State;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 
 /**
  * Tells a busy backend from a dead one. Taking a busy backend out gives its load to the others, which turns a peak into an outage.
@@ -42,7 +42,7 @@ final class BusyBackendDetector {
     // When each backend last passed a patient check within seconds.
     private final Map<BackendId, Instant> queuedAt = new ConcurrentHashMap<>();
     private final Set<BackendId> awaited = ConcurrentHashMap.newKeySet();
-    private final Published<Set<BackendId>> busy = new Published<>(Set.of());
+    private final ObservableValue<Set<BackendId>> busy = new ObservableValue<>(Set.of());
     private final Map<BackendId, Timeouts> timeouts = new HashMap<>();
     private final Map<BackendId, Instant> asked = new HashMap<>();
     private Map<ServiceName, List<Backend>> pools = Map.of();

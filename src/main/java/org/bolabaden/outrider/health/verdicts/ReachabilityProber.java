@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -38,7 +38,7 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
     private final Supplier<HealthTracker> health;
     private final Supplier<ProbeEngine> engine;
     private final AtomicBoolean wanted = new AtomicBoolean();
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private Deadline nextLook = Deadline.after(LOOK);
     private volatile LocalNetwork network = LocalNetwork.UNKNOWN.readAgain();
 
@@ -52,7 +52,7 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
         this.running = running;
         this.health = health;
         this.engine = engine;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "isolation",
                 LONGEST_TURN,
                 TOGETHER,
@@ -124,7 +124,7 @@ public final class ReachabilityProber implements ReachabilityCheck, Stage {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 }

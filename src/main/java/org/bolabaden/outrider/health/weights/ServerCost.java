@@ -5,7 +5,7 @@ package org.bolabaden.outrider.health.weights;
  *
  * @param forFailures the cost of the failures that its peers would not have had
  */
-record ServerCost(double time, double forFailures, PoolSums peers) {
+record ServerCost(double time, double forFailures, PoolRequestTotals peers) {
     // A server counts as at most this much worse than its peers, so that sparing it never makes their visitors give up
     // too.
     private static final double LONGEST_DETOUR = 1.5;
@@ -16,7 +16,7 @@ record ServerCost(double time, double forFailures, PoolSums peers) {
     // A queue costs more at a slow server, so that one gets this part of what it could do.
     private static final double WITHOUT_A_QUEUE = 0.7;
 
-    static ServerCost of(double time, double failureRate, PoolSums peers) {
+    static ServerCost of(double time, double failureRate, PoolRequestTotals peers) {
         return new ServerCost(time, failureRate * Math.max(FAILURE_SECONDS, 10 * peers.unloaded()), peers);
     }
 
@@ -25,8 +25,8 @@ record ServerCost(double time, double forFailures, PoolSums peers) {
      * while they have room.
      */
     double deserved() {
-        double able = bounded(time) > RECOVERED * peers.time() + PoolSums.UNFELT
-                ? WITHOUT_A_QUEUE * (peers.time() + PoolSums.UNFELT / 2) / bounded(time)
+        double able = bounded(time) > RECOVERED * peers.time() + PoolRequestTotals.UNFELT
+                ? WITHOUT_A_QUEUE * (peers.time() + PoolRequestTotals.UNFELT / 2) / bounded(time)
                 : BETTER_THAN_NEEDED;
         return Math.min(able, Math.pow(peers.yardstick() / bounded(time + forFailures), 3));
     }

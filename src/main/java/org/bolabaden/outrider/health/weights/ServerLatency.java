@@ -65,7 +65,7 @@ final class ServerLatency {
         rejections.add((double) times.rejections(), lastCount);
         if (before > 0) {
             scatter.fade(1.0 / SCATTER_READINGS);
-            double off = (lastSeconds - lastCount * before) / (Math.max(before, mean()) + PoolSums.UNFELT);
+            double off = (lastSeconds - lastCount * before) / (Math.max(before, mean()) + PoolRequestTotals.UNFELT);
             scatter.add(Math.min(50, off * off / lastCount), 1);
         }
         if (steady.count() >= 10) {
@@ -105,7 +105,7 @@ final class ServerLatency {
      *
      * @return true if chance does not explain how slow the server is
      */
-    boolean provesSlowerThan(PoolSums peers, double caution) {
+    boolean provesSlowerThan(PoolRequestTotals peers, double caution) {
         double needed =
                 caution * Math.max(MIN_EXCESS, CERTAINTY * peers.scatter() * (1 + peers.scatter()) * peers.yardstick());
         double readings = caution * (SLOW_READINGS + Math.min(10, 3 * peers.scatter()));

@@ -33,11 +33,11 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * <p>The cube leaves a third at twice the baseline, and a twentieth at four times. The second term applies only to a slow server, and keeps
  * it below its capacity. The limit rises when the peers take on too much, so a server that the pool needs keeps its load, and so do servers
  * that are all slow. Latency shows a queue only after it has passed, and a share that followed it alone would oscillate. So
- * {@link WeightLoop} corrects the share by the requests that wait now, as {@code leastconn} would. While any server sheds load, a whole
+ * {@link WeightFeedbackLoop} corrects the share by the requests that wait now, as {@code leastconn} would. While any server sheds load, a whole
  * server is relieved of a backlog too.
  *
  * <p>The fastest server is not trusted to be the best. No peer counts as faster than the pool's {@link BaselineLatency}. The baseline leaves
- * out a peer that is far faster than that, one with many more errors, and {@link Canaries}.
+ * out a peer that is far faster than that, one with many more errors, and {@link CanaryWeightGuard}.
  *
  * <p>{@link LocalPreference} starts and ends the spillover from local servers. Behind Traefik, whose figures come too late to follow a
  * queue, the proxy then goes by the open requests, and {@link SpilloverLimit} protects the other servers.
@@ -102,7 +102,7 @@ public final class WeightController {
             lenders.clear();
             List<PoolMember> serving = prefers && localShares.isEmpty() && standBy(members) ? locals : members;
             steer(serving, rules, elapsed, Math.max(elapsed, delay.toNanos() / 1e9));
-            lowered = Canaries.protect(serving, lowered());
+            lowered = CanaryWeightGuard.protect(serving, lowered());
         }
         shares = new PoolShares(lowered, localShares, overload(members, elapsed));
         return shares;
@@ -147,7 +147,7 @@ public final class WeightController {
     private void record(List<PoolMember> members, double elapsed) {
         servers.keySet().retainAll(members.stream().map(PoolMember::id).collect(Collectors.toSet()));
         elsewhere.fade(elapsed / RATE_MEMORY);
-        PoolSums before = sum(members);
+        PoolRequestTotals before = sum(members);
         for (PoolMember member : members) {
             double answered = (double) member.answered();
             elsewhere.add(member.preferred() ? 0 : answered, answered);
@@ -165,10 +165,10 @@ public final class WeightController {
                 elapsed);
     }
 
-    private PoolSums sum(List<PoolMember> members) {
+    private PoolRequestTotals sum(List<PoolMember> members) {
         return members.stream()
-                .map(member -> PoolSums.of(server(member), true, 0, Double.MAX_VALUE))
-                .reduce(PoolSums.NONE, PoolSums::plus);
+                .map(member -> PoolRequestTotals.of(server(member), true, 0, Double.MAX_VALUE))
+                .reduce(PoolRequestTotals.NONE, PoolRequestTotals::plus);
     }
 
     private void steer(List<PoolMember> serving, Rules rules, double elapsed, double delay) {
@@ -177,8 +177,8 @@ public final class WeightController {
             return;
         }
         caution = Math.max(1, caution * Math.exp(-elapsed / CAUTION_MEMORY));
-        List<PoolSums> parts = asPeers(serving, elapsed);
-        PoolSums all = parts.stream().reduce(PoolSums.NONE, PoolSums::plus);
+        List<PoolRequestTotals> parts = asPeers(serving, elapsed);
+        PoolRequestTotals all = parts.stream().reduce(PoolRequestTotals.NONE, PoolRequestTotals::plus);
         double trickle = Math.clamp(TRICKLE_RATE * all.shares() / rate(), MIN_TRICKLE, MAX_TRICKLE);
 
         // Servers that carry another's load have passing queues.
@@ -195,10 +195,10 @@ public final class WeightController {
     }
 
     /** Returns what each server adds to the baseline of the others. */
-    private List<PoolSums> asPeers(List<PoolMember> serving, double elapsed) {
+    private List<PoolRequestTotals> asPeers(List<PoolMember> serving, double elapsed) {
         double fewest = serving.stream().mapToDouble(this::errorShare).min().orElseThrow();
         Predicate<PoolMember> comparable =
-                Canaries.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
+                CanaryWeightGuard.among(serving).negate().and(member -> errorShare(member) <= fewest + MORE_ERRORS);
         List<ServerLatency> whole = serving.stream()
                 .filter(comparable)
                 .map(this::server)
@@ -209,9 +209,9 @@ public final class WeightController {
         double typical = typicalTime(whole);
         double normal = normalLatency.next(whole, typical, rate(), elapsed);
         Predicate<PoolMember> timed =
-                comparable.and(member -> TOO_FAST * server(member).times().steady() + PoolSums.UNFELT >= normal);
+                comparable.and(member -> TOO_FAST * server(member).times().steady() + PoolRequestTotals.UNFELT >= normal);
         return serving.stream()
-                .map(member -> PoolSums.of(server(member), timed.test(member), normal, UNTYPICAL * typical))
+                .map(member -> PoolRequestTotals.of(server(member), timed.test(member), normal, UNTYPICAL * typical))
                 .toList();
     }
 

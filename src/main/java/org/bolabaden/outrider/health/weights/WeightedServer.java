@@ -30,7 +30,7 @@ final class WeightedServer {
     private double toldFor;
     private boolean slow;
     private boolean failing;
-    private WeightLoop loop = new WeightLoop();
+    private WeightFeedbackLoop loop = new WeightFeedbackLoop();
     private Optional<WeightShare> lowered = Optional.empty();
 
     ServerLatency times() {
@@ -84,7 +84,7 @@ final class WeightedServer {
      *
      * @return true if the server had been taken for slow, and that has passed within seconds
      */
-    boolean steer(PoolSums peers, Optional<String> suspicion, Step step) {
+    boolean steer(PoolRequestTotals peers, Optional<String> suspicion, Step step) {
         slow = step.rules().slowFloor().isPresent()
                 && times.isKnown()
                 && peers.hasTime()
@@ -116,7 +116,7 @@ final class WeightedServer {
     }
 
     /** A server that carries another's load has less room for a pause. So it sheds a backlog without evidence, until that is gone. */
-    private Optional<WeightShare> forBacklog(PoolSums peers, Step step) {
+    private Optional<WeightShare> forBacklog(PoolRequestTotals peers, Step step) {
         double backlog = queue.beyond(2 * step.fullRate() * peers.unloaded()) - 2 * Math.max(0, peers.queue());
         boolean comparable = step.shedding() && times.isKnown() && peers.hasTime();
         return step.rules()
@@ -128,13 +128,13 @@ final class WeightedServer {
     }
 
     /** A backlog that the peers do not have is a second witness of slowness, except where very unequal requests make queues come and go. */
-    private double caution(PoolSums peers, Step step) {
+    private double caution(PoolRequestTotals peers, Step step) {
         boolean backlog = queue.beyond(2 * step.fullRate() * peers.time()) >= 2;
         return backlog && peers.scatter() < 1.2 && step.caution() < 1.5 ? WITH_A_BACKLOG : step.caution();
     }
 
     private void move(ServerCost cost, boolean atOnce, Step step) {
-        WeightLoop.Pull pull = new WeightLoop.Pull(
+        WeightFeedbackLoop.Pull pull = new WeightFeedbackLoop.Pull(
                 cost.deserved(),
                 least(cost.isMostlyFailures(), step),
                 relief(cost, step) + DAMPING * cost.advantage(),
@@ -151,7 +151,7 @@ final class WeightedServer {
      * arrives in 0.4 s, so that a hopeless server does not drown the others.
      */
     private double relief(ServerCost cost, Step step) {
-        PoolSums peers = cost.peers();
+        PoolRequestTotals peers = cost.peers();
         double expected = step.fullRate() * Math.min(peers.unloaded(), loop.level() * cost.time());
         double own = Math.min(queue.beyond(expected), Math.max(4, 0.4 * step.fullRate()));
         // The number of open requests varies by its square root even without a queue. That must not stir a trickle.
@@ -181,7 +181,7 @@ final class WeightedServer {
 
     /** Gives the server its whole weight. */
     void restore() {
-        loop = new WeightLoop();
+        loop = new WeightFeedbackLoop();
         slow = false;
         loweredFor = 0;
         failing = false;
@@ -194,7 +194,7 @@ final class WeightedServer {
         return Math.max(share / told, told / share) >= MIN_CHANGE && Math.abs(share - told) >= 0.015;
     }
 
-    private String failuresBeside(PoolSums peers) {
+    private String failuresBeside(PoolRequestTotals peers) {
         return Math.max(1, Math.round(100 * errors.rate())) + "% of its requests fail, while the others fail "
                 + Math.round(100 * peers.failing()) + "%";
     }

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.report.api.access.WriteAccess;
 import org.bolabaden.outrider.report.api.json.CertificatesJson;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 public class CertificatesResource {
     private static final int LONGEST_NAME = 253;
 
-    private final Stages stages;
+    private final QueryableStages stages;
     private final WriteAccess guard;
 
-    CertificatesResource(Stages stages, WriteAccess guard) {
+    CertificatesResource(QueryableStages stages, WriteAccess guard) {
         this.stages = stages;
         this.guard = guard;
     }
@@ -84,7 +84,7 @@ public class CertificatesResource {
 
     private String whyNot(Optional<String> name) {
         Optional<CertificateFacts> imported = stages.certificates().held().stream()
-                .map(KeyedCertificate::facts)
+                .map(CertificateWithKey::facts)
                 .filter(one -> one.origin().method() == CertificateOrigin.Method.IMPORTED)
                 .filter(one -> name.map(one.names()::covers).orElse(true))
                 .findFirst();

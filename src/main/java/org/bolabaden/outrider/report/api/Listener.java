@@ -21,7 +21,7 @@ import org.bolabaden.outrider.report.api.connections.CommandServer;
 import org.bolabaden.outrider.report.api.connections.ConnectionCountLimit;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
 import org.bolabaden.outrider.report.api.connections.SocketFile;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.internals.ConnectionCountingServer;
 import org.bolabaden.outrider.support.internals.HttpInternals;
 import org.bolabaden.outrider.support.internals.UnixSocketServer;
@@ -48,14 +48,14 @@ public class Listener implements AutoCloseable {
     private static final long LOOK_MILLIS = 1_000;
 
     private final Vertx vertx;
-    private final Stages stages;
+    private final QueryableStages stages;
     private final ConnectionTimeouts connections;
     private final ConnectionTimeouts commands;
     private volatile Optional<ReloadingTlsFiles> files = Optional.empty();
     private Optional<HttpServer> server = Optional.empty();
     private Optional<CommandServer> socket = Optional.empty();
 
-    Listener(Vertx vertx, Stages stages, ConnectionTimeouts connections) {
+    Listener(Vertx vertx, QueryableStages stages, ConnectionTimeouts connections) {
         this.vertx = vertx;
         this.stages = stages;
         this.connections = connections;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.Admission;
+import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.CheckCountReports;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
 import org.bolabaden.outrider.report.api.json.PeerJson;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -45,14 +45,14 @@ public class PeersResource {
     private static final int NOT_MODIFIED = 304;
     private static final int FORBIDDEN = 403;
 
-    private final Stages stages;
+    private final QueryableStages stages;
     private final PeerAuthentication authentication;
     // The serialised reports are cached for all peers, which poll every two seconds while a report rarely changes.
     private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
 
     private record Written(NodeReport view, String body, String tag) {}
 
-    PeersResource(Stages stages, PeerAuthentication authentication) {
+    PeersResource(QueryableStages stages, PeerAuthentication authentication) {
         this.stages = stages;
         this.authentication = authentication;
     }
@@ -85,7 +85,7 @@ public class PeersResource {
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
         PeerAuthentication.Visitor visitor = authentication.admit(request);
-        if (authentication.admission(request) == Admission.REMOVED) {
+        if (authentication.admission(request) == PeerAdmission.REMOVED) {
             visitor.requireMeans(stages.settings().node());
             return removal(visitor);
         }
@@ -111,12 +111,12 @@ public class PeersResource {
 
     /** Returns the answer that tells a node of its removal, with a proof, so that no stranger can make a node withdraw. */
     private static Response removal(PeerAuthentication.Visitor visitor) {
-        String body = ErrorResponses.json(FORBIDDEN, Admission.REMOVED.refusal());
+        String body = ErrorResponses.json(FORBIDDEN, PeerAdmission.REMOVED.refusal());
         Response.ResponseBuilder answer = Response.status(FORBIDDEN)
                 .entity(body)
                 .type(ErrorResponses.MEDIA_TYPE)
-                .header(HttpHeaders.ETAG, Admission.REMOVED_TAG);
-        visitor.proof(FORBIDDEN, Admission.REMOVED_TAG, body)
+                .header(HttpHeaders.ETAG, PeerAdmission.REMOVED_TAG);
+        visitor.proof(FORBIDDEN, PeerAdmission.REMOVED_TAG, body)
                 .ifPresent(proof -> answer.header(AuthenticationInfoHeader.HEADER, proof));
         return answer.build();
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -27,7 +27,7 @@ final class CertificateWatch {
     private final TrustCache trust = new TrustCache();
     private List<HttpsName> served = List.of();
     private List<Target> edgeTargets = List.of();
-    private Map<ServedName, StepFault> faults = Map.of();
+    private Map<ServedName, RequestPathStepFault> faults = Map.of();
     private Set<Target> faultless = Set.of();
     private boolean anyFault;
     private long judgedChanges;
@@ -58,7 +58,7 @@ final class CertificateWatch {
      *
      * @param authorities the files with the authorities that visitors trust beside the system's
      */
-    Map<ServedName, StepFault> look(List<HttpsName> names, List<Path> authorities) {
+    Map<ServedName, RequestPathStepFault> look(List<HttpsName> names, List<Path> authorities) {
         boolean changed = follow(names, edge.targets());
         if (changed || anyFault || handshakes.isDue() || !edge.isSettled()) {
             edge.doubtful().forEach(handshakes::retry);
@@ -104,7 +104,7 @@ final class CertificateWatch {
     }
 
     private void judge() {
-        Map<ServedName, StepFault> confirmed = new LinkedHashMap<>();
+        Map<ServedName, RequestPathStepFault> confirmed = new LinkedHashMap<>();
         Set<Target> good = new HashSet<>();
         Instant now = Instant.now();
         anyFault = false;
@@ -118,7 +118,7 @@ final class CertificateWatch {
             if (shown.isEmpty()) {
                 continue;
             }
-            Optional<StepFault> fault =
+            Optional<RequestPathStepFault> fault =
                     HandshakeFaults.of(name.proxy(), target.host(), shown.get(), trust::isTrusted, now);
             anyFault |= fault.isPresent();
             if (fault.isEmpty()) {

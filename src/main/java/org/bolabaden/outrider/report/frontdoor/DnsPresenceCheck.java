@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -36,7 +36,7 @@ public final class DnsPresenceCheck {
     private static final Duration FRESH = Duration.ofSeconds(10);
     private static final int MISSES_OF_A_FAULT = 2;
     private static final int MAX_NAMES = 10_000;
-    private static final StepFault MISSING = new StepFault(
+    private static final RequestPathStepFault MISSING = new RequestPathStepFault(
             RequestPathStep.DNS,
             "no_address",
             "no address in DNS",
@@ -220,13 +220,13 @@ public final class DnsPresenceCheck {
     }
 
     /** Returns a fault for each followed name that has repeatedly had no address. */
-    public List<NameFault> faults() {
+    public List<HostNameFault> faults() {
         return missing()
                 .filter(followed::contains)
                 .filter(host ->
                         Optional.ofNullable(known.get(host)).map(Known::misses).orElse(0) >= MISSES_OF_A_FAULT)
                 .sorted()
-                .map(host -> new NameFault(host, MISSING))
+                .map(host -> new HostNameFault(host, MISSING))
                 .toList();
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.CertificateFault;
 import org.bolabaden.outrider.apply.certificates.CertificateFaultLog;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -108,7 +108,7 @@ public final class EdgeCertificates {
         }
         List<PeerCertificates> peers = now.sharing() ? fleet.peers() : List.of();
         List<CertificateFacts> held =
-                fleet.held().stream().map(KeyedCertificate::facts).toList();
+                fleet.held().stream().map(CertificateWithKey::facts).toList();
         if (!held.equals(found.view().held())) {
             handshakes.resetRetries();
         }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.render.OutputStatus;
 import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.settings.SiteProbeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
@@ -32,15 +32,15 @@ import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
-import org.bolabaden.outrider.support.cause.NameFault;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +52,8 @@ public final class FrontDoorStage implements Stage, CauseSource {
 
     private final Inputs inputs;
     private final EventSink events;
-    private final Worker worker;
-    private final RoutingWatch routing;
+    private final PeriodicWorker worker;
+    private final TraefikRoutingMonitor routing;
     private final RouteMonitor ways;
     private final FailingServices failing;
     private final EdgeCertificates edge;
@@ -63,7 +63,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final FaultTracker<String> failingServices = new FaultTracker<>();
     private final OwnAddresses ownAddresses = new OwnAddresses();
     private @Nullable Named named;
-    private volatile List<NameFault> faults = List.of();
+    private volatile List<HostNameFault> faults = List.of();
 
     /**
      * The inputs of the check that this node's proxies have a router and a valid certificate for each host name.
@@ -78,7 +78,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
             TraefikPoller traefik,
             BooleanSupplier haproxyAnswers,
             Consumer<Set<String>> misrouted,
-            Supplier<List<NameFault>> labels,
+            Supplier<List<HostNameFault>> labels,
             DnsPresenceCheck lookups) {}
 
     /** The host names and CA files derived from one plan, cached by the plan's number. */
@@ -95,14 +95,14 @@ public final class FrontDoorStage implements Stage, CauseSource {
         this.events = events;
         this.failing = new FailingServices(events);
         this.routing =
-                new RoutingWatch(inputs.traefik().allRouters(), inputs.traefik().budget());
+                new TraefikRoutingMonitor(inputs.traefik().allRouters(), inputs.traefik().budget());
         this.edge = edge;
         this.handshakes = new TlsHandshakeProber(
                 target -> PresentedChain.at(target.address(), target.host()),
                 inputs.traefik().budget(),
                 System::nanoTime);
         this.certificates = new CertificateWatch(handshakes, edge, new CertificateChangeRecheck(backends));
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "front-door",
                 Duration.ofMinutes(3),
                 PACE,
@@ -113,7 +113,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 
@@ -146,16 +146,16 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     /** Judges no name, as before the first plan or with the check switched off. The watcher has other readers too. */
-    private Map<ServedName, StepFault> lookWithoutNames() {
+    private Map<ServedName, RequestPathStepFault> lookWithoutNames() {
         inputs.misrouted().accept(Set.of());
         inputs.lookups().follow(Set.of());
         return certificates.look(List.of(), List.of());
     }
 
-    private Map<ServedName, StepFault> look(PlanUpdate update, SiteProbeSettings rules) throws InterruptedException {
+    private Map<ServedName, RequestPathStepFault> look(PlanUpdate update, SiteProbeSettings rules) throws InterruptedException {
         Named now = named(update);
         inputs.lookups().follow(now.lookedUp());
-        Map<ServedName, StepFault> found = new LinkedHashMap<>();
+        Map<ServedName, RequestPathStepFault> found = new LinkedHashMap<>();
         Optional<TraefikConfig> traefik = inputs.traefik().running();
         Optional<Path> file = liveFile();
         if (traefik.isPresent() && file.isPresent()) {
@@ -204,7 +204,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
 
     private static Path anyFile(NodeSettings settings) {
         return settings.templates().stream()
-                .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK)
                 .map(NodeSettings.Template::output)
                 .findFirst()
                 .orElse(settings.source());
@@ -237,9 +237,9 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return all;
     }
 
-    private void publish(Map<ServedName, StepFault> next) {
+    private void publish(Map<ServedName, RequestPathStepFault> next) {
         faults = next.entrySet().stream()
-                .map(one -> new NameFault(
+                .map(one -> new HostNameFault(
                         one.getKey().shown(), Optional.of(one.getKey().service()), one.getValue()))
                 .toList();
         Map<String, String> reasons = byService(Stream.concat(faults.stream(), inputs.labels().get().stream()));
@@ -256,7 +256,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         }
     }
 
-    private static Map<String, String> byService(Stream<NameFault> faults) {
+    private static Map<String, String> byService(Stream<HostNameFault> faults) {
         Map<String, String> reasons = new LinkedHashMap<>();
         faults.forEach(name -> reasons.putIfAbsent(
                 name.service().orElse(name.host()),
@@ -266,7 +266,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     /** Returns the faults of the routers and certificates that this node's proxies have. */
-    public List<NameFault> faults() {
+    public List<HostNameFault> faults() {
         return faults;
     }
 
@@ -295,7 +295,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     /** Returns the requests for this node's shared containers that fail. */
-    public List<NameFault> failedContainers() {
+    public List<HostNameFault> failedContainers() {
         return ways.failedContainers();
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.tls.BrowserNameVerifier;
@@ -32,10 +32,10 @@ final class HandshakeFaults {
      * @param proxy the proxy's name, for messages
      * @param trusted tells whether a known authority has signed the chain
      */
-    static Optional<StepFault> of(
+    static Optional<RequestPathStepFault> of(
             String proxy, String host, PresentedChain shown, Predicate<PresentedChain> trusted, Instant now) {
         if (shown.chain().isEmpty()) {
-            return Optional.of(new StepFault(
+            return Optional.of(new RequestPathStepFault(
                     RequestPathStep.CERTIFICATE,
                     "no_certificate",
                     "no certificate",
@@ -45,7 +45,7 @@ final class HandshakeFaults {
         }
         X509Certificate leaf = shown.chain().getFirst();
         if (!HostName.isAddress(host) && !BrowserNameVerifier.covers(leaf, host)) {
-            return Optional.of(new StepFault(
+            return Optional.of(new RequestPathStepFault(
                     RequestPathStep.CERTIFICATE,
                     "wrong_certificate",
                     "a certificate for another name",
@@ -57,11 +57,11 @@ final class HandshakeFaults {
         return outOfDate(proxy, leaf, now).or(() -> trusted.test(shown) ? Optional.empty() : untrusted(proxy, leaf));
     }
 
-    private static Optional<StepFault> outOfDate(String proxy, X509Certificate leaf, Instant now) {
+    private static Optional<RequestPathStepFault> outOfDate(String proxy, X509Certificate leaf, Instant now) {
         Instant from = leaf.getNotBefore().toInstant().truncatedTo(ChronoUnit.SECONDS);
         Instant until = leaf.getNotAfter().toInstant().truncatedTo(ChronoUnit.SECONDS);
         if (now.isAfter(until)) {
-            return Optional.of(new StepFault(
+            return Optional.of(new RequestPathStepFault(
                     RequestPathStep.CERTIFICATE,
                     "expired",
                     "an expired certificate",
@@ -70,7 +70,7 @@ final class HandshakeFaults {
                     true));
         }
         return now.isBefore(from)
-                ? Optional.of(new StepFault(
+                ? Optional.of(new RequestPathStepFault(
                         RequestPathStep.CERTIFICATE,
                         "not_yet_valid",
                         "a certificate that is not valid yet",
@@ -80,8 +80,8 @@ final class HandshakeFaults {
                 : Optional.empty();
     }
 
-    private static Optional<StepFault> untrusted(String proxy, X509Certificate leaf) {
-        return Optional.of(new StepFault(
+    private static Optional<RequestPathStepFault> untrusted(String proxy, X509Certificate leaf) {
+        return Optional.of(new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE,
                 "untrusted",
                 "an untrusted certificate",

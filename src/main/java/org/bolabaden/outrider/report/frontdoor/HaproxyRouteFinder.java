@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
@@ -74,7 +74,7 @@ record HaproxyRouteFinder(NodeSettings settings, HaproxyFrontends.Reading haprox
 
     private ProxyRoute rendered(ProbedService visited, String host) {
         boolean edited = settings.templates().stream()
-                .anyMatch(template -> Proxy.of(template) == Proxy.HAPROXY && !template.isBuiltin());
+                .anyMatch(template -> ProxyKind.of(template) == ProxyKind.HAPROXY && !template.isBuiltin());
         return (visited.service().section() == Section.TCP
                         ? connection(visited.service())
                         : request(host, visited.path()))

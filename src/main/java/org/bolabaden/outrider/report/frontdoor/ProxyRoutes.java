@@ -8,9 +8,9 @@ import org.bolabaden.outrider.apply.haproxy.HaproxyFrontends;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.WantedServices;
+import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -33,8 +33,8 @@ final class ProxyRoutes {
             PlanUpdate update, Optional<TraefikRouteFinder> traefik, Optional<HaproxyFrontends.Reading> haproxy) {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
-        Map<String, List<Service>> byHost = ServiceHosts.of(WantedServices.of(plan));
-        boolean forTraefik = settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+        Map<String, List<Service>> byHost = ServiceHosts.of(DesiredServicesView.of(plan));
+        boolean forTraefik = settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
         List<ProxyRoute> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
             Service service = planned.service();
@@ -52,7 +52,7 @@ final class ProxyRoutes {
                 ways.add(unseen(visited.name(), byTraefik, settings, haproxy.isPresent()));
             }
             if (service.route().isEmpty()) {
-                Application application = visited.written();
+                ProbedApplication application = visited.written();
                 ways.replaceAll(way -> way.endingAt(application));
             }
             all.addAll(ways);

@@ -57,14 +57,14 @@ record RouteEvaluator(
     }
 
     /** @param reached whether the last request has reached the application, and not only its login */
-    boolean areVisitorsLost(@Nullable Failure failure, Optional<SiteErrors> errors, boolean reached) {
+    boolean areVisitorsLost(@Nullable ProbeFailureStreak failure, Optional<SiteErrors> errors, boolean reached) {
         return areVisitorsTheOnlyEvidence(failure, errors, reached)
                 && visitors.keepFailing(failure == null ? SOME : MANY, now);
     }
 
     /** The kernel takes a connection for a frozen server, and a login answers for a dead application. */
     private boolean areVisitorsTheOnlyEvidence(
-            @Nullable Failure failure, Optional<SiteErrors> errors, boolean reached) {
+            @Nullable ProbeFailureStreak failure, Optional<SiteErrors> errors, boolean reached) {
         if (failure != null) {
             return !failure.real()
                     && failure.answer().isServerError()
@@ -79,12 +79,12 @@ record RouteEvaluator(
     }
 
     /** Returns true if a request fails that has not proved itself, while visitors are served. */
-    boolean isUnlikeVisitors(Failure failing) {
+    boolean isUnlikeVisitors(ProbeFailureStreak failing) {
         return (!failing.real() || way.is(Trait.HAND_WRITTEN) || !worked.include(failing.visit()))
                 && servesVisitors(failing, 1);
     }
 
-    RouteEvidence ofFailure(Failure failing) {
+    RouteEvidence ofFailure(ProbeFailureStreak failing) {
         if (way.isPort() && servesVisitors(failing, SOME)) {
             return failing.evidence(way, Result.ERRORS);
         }
@@ -100,14 +100,14 @@ record RouteEvaluator(
     }
 
     /** A visitor who has given up has waited long already, so one more request without an answer is enough. */
-    private boolean hangsForAll(Failure failing) {
+    private boolean hangsForAll(ProbeFailureStreak failing) {
         return failing.answer().kind() == Kind.SILENT
                 && visitors.failedWithin(ONE_HANG, now)
                 && visitors.servedAt().isBefore(now.minus(ONE_HANG));
     }
 
     /** HAProxy's counters take all but errors for served, so they say nothing against other failures. Traefik's count the checks of a route. */
-    private boolean servesVisitors(Failure failing, int enough) {
+    private boolean servesVisitors(ProbeFailureStreak failing, int enough) {
         SiteProbeResult answer = failing.answer();
         boolean telling = way.proxy().equals(VerdictInput.HAPROXY)
                 ? answer.hadNoConnection() || answer.status() >= 500 || (!worked.any() && answer.kind() == Kind.UNCLEAR)

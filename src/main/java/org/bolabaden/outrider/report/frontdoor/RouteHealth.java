@@ -39,7 +39,7 @@ final class RouteHealth {
     private boolean pageless;
     private Optional<SiteErrors> errors = Optional.empty();
     private RouteEvaluator.@Nullable Exchange good;
-    private @Nullable Failure failure;
+    private @Nullable ProbeFailureStreak failure;
     private RouteEvidence shown;
 
     RouteHealth(ProxyRoute way, Instant now) {
@@ -211,7 +211,7 @@ final class RouteHealth {
 
     /** Returns when a request that has worked began to fail; empty if none fails. */
     Optional<Instant> failingSince() {
-        return Optional.ofNullable(failure).filter(Failure::real).map(Failure::first);
+        return Optional.ofNullable(failure).filter(ProbeFailureStreak::real).map(ProbeFailureStreak::first);
     }
 
     /** Returns true if the failure is in the verdict, and nothing on the route has changed since the last request. */
@@ -273,7 +273,7 @@ final class RouteHealth {
     }
 
     private void fail(SiteProbe visit, SiteProbeResult answer, Instant now) {
-        Failure next = Failure.of(
+        ProbeFailureStreak next = ProbeFailureStreak.of(
                 visit, answer, way.isFrontPage(visit) || worked.isFailure(way, visit, answer, visitors.total()), now);
         failure = failure == null ? next : failure.then(next);
         good = null;
@@ -323,7 +323,7 @@ final class RouteHealth {
     }
 
     /** The visitors are the evidence until they fail or the route changes. */
-    private void dropRequest(Failure failing) {
+    private void dropRequest(ProbeFailureStreak failing) {
         failure = null;
         requests.continueAs(ProbeReason.REST);
         if (way.isFrontPage(failing.visit())) {

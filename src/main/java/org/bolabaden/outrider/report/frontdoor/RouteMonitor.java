@@ -24,16 +24,16 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.traefik.RouterStatusCounts;
 import org.bolabaden.outrider.fleet.traefik.TraefikMetrics;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.outliers.SiteErrors;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.report.traffic.HealthCheckCounter;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public final class RouteMonitor {
     private boolean atRest;
     private volatile List<RouteEvidence> evidence = List.of();
     private volatile List<RouteEvidence> withoutTraefik = List.of();
-    private volatile List<NameFault> failedContainers = List.of();
+    private volatile List<HostNameFault> failedContainers = List.of();
 
     /**
      * What the watch needs of the other stages.
@@ -86,7 +86,7 @@ public final class RouteMonitor {
 
     private record Question(String name, CountDownLatch answered) {}
 
-    RouteMonitor(Inputs inputs, EdgeBudget budget, Runnable wake) {
+    RouteMonitor(Inputs inputs, EdgeProbeBudget budget, Runnable wake) {
         this.wake = wake;
         this.inputs = inputs;
         this.queue = new SiteProbeQueue(budget, this::answered, wake);
@@ -305,7 +305,7 @@ public final class RouteMonitor {
     private void publish(Instant now) {
         List<RouteEvidence> all = new ArrayList<>();
         List<RouteEvidence> doubted = new ArrayList<>();
-        List<NameFault> failed = new ArrayList<>();
+        List<HostNameFault> failed = new ArrayList<>();
         for (RouteHealth record : records.values()) {
             RouteEvidence seen = record.evidence(now);
             all.add(seen);
@@ -316,10 +316,10 @@ public final class RouteMonitor {
             if (seen.result() == Result.FAILED
                     && seen.step() == RequestPathStep.CONTAINER
                     && record.way().is(ProxyRoute.Trait.OWN_CONTAINER)) {
-                failed.add(new NameFault(
+                failed.add(new HostNameFault(
                         seen.host(),
                         Optional.of(seen.name()),
-                        new StepFault(
+                        new RequestPathStepFault(
                                 seen.step(),
                                 RouteEvidence.KIND,
                                 "a failing request",
@@ -349,7 +349,7 @@ public final class RouteMonitor {
         return traefikAnswers ? evidence : withoutTraefik;
     }
 
-    List<NameFault> failedContainers() {
+    List<HostNameFault> failedContainers() {
         return failedContainers;
     }
 }

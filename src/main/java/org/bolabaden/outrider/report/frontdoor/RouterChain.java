@@ -69,7 +69,7 @@ record RouterChain(Router router, List<Middleware> middlewares, List<TraefikServ
                 .with(Trait.SHIELDED, shielded)
                 .with(Trait.NEVER_ASKED, page.isEmpty())
                 .with(Trait.UNSURE, services.stream().anyMatch(TraefikService::h2c))
-                .endingAt(new Application(
+                .endingAt(new ProbedApplication(
                         servers.isEmpty() || (checked && !shielded) ? "" : router.service(),
                         containers,
                         logins(),

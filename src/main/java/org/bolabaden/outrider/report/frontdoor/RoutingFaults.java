@@ -8,7 +8,7 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.report.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.PrintableText;
 
 /**
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.support.observe.PrintableText;
 record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable, boolean slow) {
     private static final int LONGEST_ERROR = 200;
 
-    Optional<StepFault> of(ServedName name, Fate fate) {
+    Optional<RequestPathStepFault> of(ServedName name, Fate fate) {
         return switch (fate) {
             case Fate.Routed _ -> Optional.empty();
             case Fate.Taken taken -> Optional.of(taken(taken.by()));
@@ -32,10 +32,10 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
     }
 
     /** Describes the fault of a catch-all router. Its rule is not quoted, since it may hold a secret key. */
-    private static StepFault taken(Router by) {
+    private static RequestPathStepFault taken(Router by) {
         String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
         if (by.protocol() == Protocol.TCP) {
-            return new StepFault(
+            return new RequestPathStepFault(
                     RequestPathStep.ROUTER,
                     "catch_all",
                     "a conflicting catch-all router",
@@ -43,7 +43,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                     "Give that TCP router an entry point of its own.",
                     true);
         }
-        return new StepFault(
+        return new RequestPathStepFault(
                 RequestPathStep.ROUTER,
                 "catch_all",
                 "a conflicting catch-all router",
@@ -63,8 +63,8 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 : "Give the site's own router a priority above 1, or narrow the other one's rule.";
     }
 
-    private static StepFault disabled(Router router) {
-        return new StepFault(
+    private static RequestPathStepFault disabled(Router router) {
+        return new RequestPathStepFault(
                 RequestPathStep.ROUTER,
                 "disabled",
                 "a router that Traefik has disabled",
@@ -73,9 +73,9 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 true);
     }
 
-    private StepFault notLoaded() {
+    private RequestPathStepFault notLoaded() {
         if (slow && unreadable.isEmpty()) {
-            return new StepFault(
+            return new RequestPathStepFault(
                     RequestPathStep.ROUTER,
                     "not_loaded",
                     "no router in Traefik",
@@ -83,7 +83,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                     "Give Traefik more CPU. If the router stays missing, Traefik's log says why.",
                     true);
         }
-        return new StepFault(
+        return new RequestPathStepFault(
                 RequestPathStep.ROUTER,
                 "not_loaded",
                 "no router in Traefik",
@@ -95,8 +95,8 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 true);
     }
 
-    private StepFault notWritten() {
-        return new StepFault(
+    private RequestPathStepFault notWritten() {
+        return new RequestPathStepFault(
                 RequestPathStep.ROUTER,
                 "not_written",
                 "no router in Traefik",

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Backoff;
 
@@ -37,7 +37,7 @@ final class TlsHandshakeProber {
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     private final Function<Target, Optional<PresentedChain>> proxy;
-    private final EdgeBudget budget;
+    private final EdgeProbeBudget budget;
     private final LongSupplier nanoTime;
     private final Map<Target, Result> results = new HashMap<>();
     private final Set<Target> urgent = new LinkedHashSet<>();
@@ -98,7 +98,7 @@ final class TlsHandshakeProber {
      *
      * @param proxy makes one handshake, and returns empty if the proxy is silent
      */
-    TlsHandshakeProber(Function<Target, Optional<PresentedChain>> proxy, EdgeBudget budget, LongSupplier nanoTime) {
+    TlsHandshakeProber(Function<Target, Optional<PresentedChain>> proxy, EdgeProbeBudget budget, LongSupplier nanoTime) {
         this.budget = budget;
         this.proxy = proxy;
         this.nanoTime = nanoTime;
@@ -187,7 +187,7 @@ final class TlsHandshakeProber {
             Target next = (urgent.isEmpty() ? waiting : urgent).iterator().next();
             ask(next).ifPresent(chain -> changed.put(next, chain));
             nextTurn = nanoTime.getAsLong()
-                    + budget.spend(EdgeBudget.Cost.HANDSHAKE).toNanos();
+                    + budget.spend(EdgeProbeBudget.Cost.HANDSHAKE).toNanos();
         }
         return changed;
     }

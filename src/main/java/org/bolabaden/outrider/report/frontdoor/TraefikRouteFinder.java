@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.CheckLabels;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.WantedName;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
@@ -148,7 +148,7 @@ final class TraefikRouteFinder {
         // Only the container's node knows whether a guard starts the container, and that node reports its own request.
         boolean guarded = visited.service()
                 .route()
-                .filter(route -> route.guard() != RouteGuard.NONE)
+                .filter(route -> route.guard() != GuardMiddlewareKind.NONE)
                 .isPresent();
         // A drained copy is off this route, but redeploy has it asked.
         List<SiteProbe> aside = own.map(
@@ -199,11 +199,11 @@ final class TraefikRouteFinder {
     Stream<ProxyRoute> ofOtherNames(PlannedRouting routing, Set<String> served) {
         Optional<NodeName> self =
                 Optional.of(running.registry().nameOf(running.settings().node()));
-        Map<String, List<WantedName>> own = routing.names().rows().stream()
+        Map<String, List<RequestedName>> own = routing.names().rows().stream()
                 .filter(row -> row.node().equals(self) && !row.host().isEmpty())
                 .filter(row ->
-                        row.source() == WantedName.Source.HTTP_ROUTER || row.source() == WantedName.Source.TCP_ROUTER)
-                .collect(Collectors.groupingBy(WantedName::host, TreeMap::new, Collectors.toList()));
+                        row.source() == RequestedName.Source.HTTP_ROUTER || row.source() == RequestedName.Source.TCP_ROUTER)
+                .collect(Collectors.groupingBy(RequestedName::host, TreeMap::new, Collectors.toList()));
         return Stream.concat(
                 routing.passed().stream()
                         .flatMap(name -> passed(
@@ -213,13 +213,13 @@ final class TraefikRouteFinder {
                         .flatMap(host -> atHome(host.getKey(), host.getValue())));
     }
 
-    private Stream<Router> routers(WantedName row) {
-        Protocol protocol = row.source() == WantedName.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
+    private Stream<Router> routers(RequestedName row) {
+        Protocol protocol = row.source() == RequestedName.Source.TCP_ROUTER ? Protocol.TCP : Protocol.HTTP;
         return byShortName.getOrDefault(row.asker(), List.of()).stream()
                 .filter(router -> router.protocol() == protocol);
     }
 
-    private Stream<ProxyRoute> passed(PassthroughService passed, List<WantedName> rows) {
+    private Stream<ProxyRoute> passed(PassthroughService passed, List<RequestedName> rows) {
         String name = passed.service().name().value();
         String host = passed.copies().name().host();
         if (passed.isPassedOn()) {
@@ -232,7 +232,7 @@ final class TraefikRouteFinder {
         }
         boolean here = passed.byBackend().entrySet().stream()
                 .anyMatch(copy -> copy.getKey().local() && copy.getValue().serves());
-        List<WantedName> served = rows.stream()
+        List<RequestedName> served = rows.stream()
                 .filter(row -> here && row.port() == passed.copies().name().port())
                 .toList();
         return ofRouters(name, host, served)
@@ -241,14 +241,14 @@ final class TraefikRouteFinder {
     }
 
     /** Returns one route for each rule of the host's routers on this node. The rows are sorted by port, so HTTPS comes before HTTP. */
-    private Stream<ProxyRoute> ofRouters(String name, String host, List<WantedName> rows) {
+    private Stream<ProxyRoute> ofRouters(String name, String host, List<RequestedName> rows) {
         List<String> rules = rows.stream()
                 .flatMap(this::routers)
                 .flatMap(router -> router.rule().stream())
                 .map(Rule::text)
                 .toList();
         Map<String, ProxyRoute> byRule = new LinkedHashMap<>();
-        for (WantedName row : rows.reversed()) {
+        for (RequestedName row : rows.reversed()) {
             routers(row)
                     .filter(Router::enabled)
                     .forEach(router -> direct(name, host, router)
@@ -287,7 +287,7 @@ final class TraefikRouteFinder {
         }
     }
 
-    private Stream<ProxyRoute> atHome(String host, List<WantedName> rows) {
+    private Stream<ProxyRoute> atHome(String host, List<RequestedName> rows) {
         List<Router> all = rows.stream().flatMap(this::routers).toList();
         if (!all.isEmpty() && all.stream().noneMatch(Router::enabled)) {
             return Stream.of(withoutRouter(
@@ -300,7 +300,7 @@ final class TraefikRouteFinder {
     }
 
     /** Only the entry points for visitors have a known address. At others, and behind client certificates, the container is asked. */
-    private Optional<ProxyRoute> ofRouter(String name, WantedName row, Router router, List<String> rules) {
+    private Optional<ProxyRoute> ofRouter(String name, RequestedName row, Router router, List<String> rules) {
         String host = row.host();
         if (router.protocol() != Protocol.HTTP
                 || !HostName.isValid(host)

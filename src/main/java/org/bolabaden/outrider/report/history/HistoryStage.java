@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.report.history;
 
-import static org.bolabaden.outrider.report.history.SamplingPace.INTERVAL;
+import static org.bolabaden.outrider.report.history.SamplingInterval.INTERVAL;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
 import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Traffic;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in {@code state_dir/history}. Readers
@@ -54,11 +54,11 @@ public final class HistoryStage implements Stage {
     private final Supplier<Sample> samples;
     private final Supplier<Map<String, Traffic>> totals;
     private final InstantSource clock;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final StateWriter disk;
     private final RotatingJsonLog journal;
     private final EventHistory events;
-    private final Uptimes uptimes;
+    private final UptimeTracker uptimes;
     private final ObservationHistory observations;
     private final ServerSeries series = new ServerSeries();
     private final Map<String, Instant> down;
@@ -116,13 +116,13 @@ public final class HistoryStage implements Stage {
         journal = new RotatingJsonLog(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
         events = new EventHistory(directory.resolve("events.jsonl"), log, new EventJson(node));
         observations = new ObservationHistory(directory, observer);
-        uptimes = new Uptimes(new UptimeFiles(directory, damaged));
+        uptimes = new UptimeTracker(new UptimeFiles(directory, damaged));
         written = SavedOpenIncidents.read(directory.resolve(OPEN), damaged);
         uptimeWritten = clock.instant();
         down = new ConcurrentHashMap<>(written.down());
         open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
         log.witness(event -> quietTurns.set(0));
-        worker = new Worker(
+        worker = new PeriodicWorker(
                 "history",
                 BETWEEN_WRITES,
                 INTERVAL,
@@ -147,17 +147,17 @@ public final class HistoryStage implements Stage {
             return INTERVAL.dividedBy(2);
         }
         int quiet = quietTurns.incrementAndGet();
-        SamplingPace.Step step = lastHealthySample
-                .map(last -> SamplingPace.whileHealthy(quiet, last.backends()))
-                .orElse(SamplingPace.Step.SAMPLE);
-        if (step == SamplingPace.Step.SAMPLE) {
+        SamplingInterval.Step step = lastHealthySample
+                .map(last -> SamplingInterval.whileHealthy(quiet, last.backends()))
+                .orElse(SamplingInterval.Step.SAMPLE);
+        if (step == SamplingInterval.Step.SAMPLE) {
             Sample sample = look();
             lastHealthySample = Optional.of(sample)
                     .filter(seen ->
                             seen.overview().causes().stream().allMatch(cause -> cause.condition() == Condition.WELL));
-            return SamplingPace.afterSample(sample.backends());
+            return SamplingInterval.afterSample(sample.backends());
         }
-        if (step == SamplingPace.Step.COUNT_TRAFFIC) {
+        if (step == SamplingInterval.Step.COUNT_TRAFFIC) {
             countTraffic(totals.get(), clock.instant());
         }
         skippedUntil = Optional.of(clock.instant());
@@ -293,11 +293,11 @@ public final class HistoryStage implements Stage {
     }
 
     public Uptime ofService(String name) {
-        return uptimes.of(Uptimes.SERVICE + name, clock.instant());
+        return uptimes.of(UptimeTracker.SERVICE + name, clock.instant());
     }
 
     public Uptime ofNode(String name) {
-        return uptimes.of(Uptimes.NODE + name, clock.instant());
+        return uptimes.of(UptimeTracker.NODE + name, clock.instant());
     }
 
     /** Returns the service's condition in the last sample. */

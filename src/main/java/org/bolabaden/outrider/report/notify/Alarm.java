@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.PrintableText;
@@ -44,8 +44,8 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
         return OF_A_NODE.contains(cause.kind()) ? cause.about().node() : Optional.empty();
     }
 
-    NoticeKey key() {
-        return new NoticeKey(type.word(), service(), Optional.of(subject));
+    FaultKey key() {
+        return new FaultKey(type.word(), service(), Optional.of(subject));
     }
 
     Optional<String> service() {
@@ -87,7 +87,7 @@ public record Alarm(AlarmType type, String subject, Cause cause) {
 
     /** Returns how long the verdict must have had it before any receiver is told. */
     Duration patience() {
-        if (cause.subject().startsWith(StepFault.AWAITED)) {
+        if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
             return FOR_AN_ORDER;
         }
         return cause.kind() == CauseKind.SIDECAR ? FOR_A_RESTART : PATIENCE;

@@ -21,10 +21,10 @@ final class AlarmDebouncer {
     // A new process needs this long to find a lasting fault again, such as a peer that does not answer.
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final Map<NoticeKey, Alarm> inherited = new LinkedHashMap<>();
+    private final Map<FaultKey, Alarm> inherited = new LinkedHashMap<>();
     private Instant settled = Instant.MIN;
-    private final Map<NoticeKey, WaitingAlarm> seen = new LinkedHashMap<>();
-    private final Map<NoticeKey, Instant> endedAt = new HashMap<>();
+    private final Map<FaultKey, WaitingAlarm> seen = new LinkedHashMap<>();
+    private final Map<FaultKey, Instant> endedAt = new HashMap<>();
 
     /** Records the alarms that are wanted, and returns those whose cause has lasted long enough. */
     List<WaitingAlarm> lasting(Alarms alarms, Predicate<Alarm> wanted, AlertDelay delay, Instant now) {
@@ -50,14 +50,14 @@ final class AlarmDebouncer {
     }
 
     /** Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it began. */
-    Map<NoticeKey, Notice.End> lastingEnds(Map<NoticeKey, Notice.End> ends, AlertDelay delay, Instant now) {
+    Map<FaultKey, FaultNotificationState.End> lastingEnds(Map<FaultKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
         endedAt.keySet().retainAll(ends.keySet());
         endedAt.values().removeIf(now::isBefore);
-        Map<NoticeKey, Notice.End> held = new HashMap<>();
+        Map<FaultKey, FaultNotificationState.End> held = new HashMap<>();
         ends.forEach((key, end) -> {
             Instant at = endedAt.computeIfAbsent(key, _ -> now);
             if (!now.isBefore(at.plus(delay.untilRecovery()))) {
-                held.put(key, new Notice.End(at, end.reason(), end.forgotten()));
+                held.put(key, new FaultNotificationState.End(at, end.reason(), end.forgotten()));
             }
         });
         return held;
@@ -70,7 +70,7 @@ final class AlarmDebouncer {
     }
 
     /** Returns each alarm of the previous process that this one has not found again, once. */
-    List<Alarm> notFoundAgain(Predicate<NoticeKey> told, Instant now) {
+    List<Alarm> notFoundAgain(Predicate<FaultKey> told, Instant now) {
         inherited.keySet().removeIf(told);
         List<Alarm> gone = now.isBefore(settled)
                 ? List.of()

@@ -27,7 +27,7 @@ public final class Alarms {
     private final Verdict verdict;
     private final Predicate<String> muted;
     private final Set<String> crashed;
-    private final Map<NoticeKey, Alarm> raised = new LinkedHashMap<>();
+    private final Map<FaultKey, Alarm> raised = new LinkedHashMap<>();
     private final Set<String> downServices = new HashSet<>();
     private final Set<String> downNodes = new HashSet<>();
     private final Set<String> causes = new HashSet<>();
@@ -138,12 +138,12 @@ public final class Alarms {
         return grace().covers(alarm.cause()) ? UpdateGrace.LONGEST : alarm.patience();
     }
 
-    Map<NoticeKey, Alarm> raised() {
+    Map<FaultKey, Alarm> raised() {
         return Collections.unmodifiableMap(raised);
     }
 
     /** Returns how an alarm that is no longer raised has ended. It is empty if something worse hides it, or if this node cannot tell. */
-    Optional<Notice.End> endOf(Alarm alarm, Instant now) {
+    Optional<FaultNotificationState.End> endOf(Alarm alarm, Instant now) {
         Optional<String> node = alarm.type() == AlarmType.SITE_DOWN
                 ? Optional.empty()
                 : alarm.cause().about().node();
@@ -151,21 +151,21 @@ public final class Alarms {
                 || node.filter(downNodes::contains).isPresent()) {
             return Optional.empty();
         }
-        Optional<Notice.End> recovered = Optional.of(new Notice.End(now, Optional.of(""), false));
+        Optional<FaultNotificationState.End> recovered = Optional.of(new FaultNotificationState.End(now, Optional.of(""), false));
         if (!alarm.isOutage()) {
             return causes.contains(alarm.subject()) ? Optional.empty() : recovered;
         }
         Condition condition =
                 (alarm.type() == AlarmType.SITE_DOWN ? verdict.services() : verdict.nodes()).get(alarm.subject());
         if (condition == null) {
-            return Optional.of(new Notice.End(now, Optional.of(""), true));
+            return Optional.of(new FaultNotificationState.End(now, Optional.of(""), true));
         }
         if (lacksEvidence(alarm)) {
             return Optional.empty();
         }
         return switch (condition) {
             case UNKNOWN -> blind ? Optional.empty() : recovered;
-            case PLANNED -> Optional.of(new Notice.End(now, Optional.of("it is down for planned maintenance"), true));
+            case PLANNED -> Optional.of(new FaultNotificationState.End(now, Optional.of("it is down for planned maintenance"), true));
             case WELL, TROUBLE, DOWN -> recovered;
         };
     }

@@ -12,12 +12,12 @@ import org.bolabaden.outrider.support.observe.Event;
 record AlertDedupKeys(String node) {
     private static final int HASH_BYTES = 8;
 
-    String of(NoticeKey key, Notice notice) {
+    String of(FaultKey key, FaultNotificationState notice) {
         return hash(key, notice.alarm().map(this::place).orElseGet(() -> place(key, notice.event())));
     }
 
     /** Two one-off events are the same only if they report the same change. */
-    String ofNews(NoticeKey key, Notice notice) {
+    String ofNews(FaultKey key, FaultNotificationState notice) {
         return hash(
                 "news",
                 of(key, notice),
@@ -27,11 +27,11 @@ record AlertDedupKeys(String node) {
 
     /** Returns the name under which the peers report that this node is down. */
     String ofOwnOutage() {
-        return hash(NoticeKey.ofNodeOutage(node), "");
+        return hash(FaultKey.ofNodeOutage(node), "");
     }
 
     /** The problems that one message reports of one cause are one incident. */
-    String ofIncident(NoticeKey key, Notice notice, Instant sent) {
+    String ofIncident(FaultKey key, FaultNotificationState notice, Instant sent) {
         return hash(node, sent.toString(), notice.alarm().map(Alarm::root).orElseGet(() -> of(key, notice)));
     }
 
@@ -46,14 +46,14 @@ record AlertDedupKeys(String node) {
         return cause.kind() == CauseKind.REGISTRY ? cause.why() : node;
     }
 
-    private String place(NoticeKey key, Event event) {
-        if (key.isOf(NoticeKind.REGISTRY)) {
+    private String place(FaultKey key, Event event) {
+        if (key.isOf(NotifiableFaultKind.REGISTRY)) {
             return event.reason().orElse(node);
         }
-        return event.service().or(event::backend).isPresent() && !key.isOf(NoticeKind.RECEIVER) ? "" : node;
+        return event.service().or(event::backend).isPresent() && !key.isOf(NotifiableFaultKind.RECEIVER) ? "" : node;
     }
 
-    private static String hash(NoticeKey key, String place) {
+    private static String hash(FaultKey key, String place) {
         return hash(key.kind(), key.service().orElse(""), key.backend().orElse(""), place);
     }
 

@@ -70,7 +70,7 @@ public final class AlertmanagerBody {
 
     private static void add(ArrayNode alerts, Message message, MessageLine line, Event.Level level, Duration lasts) {
         // Alertmanager identifies an alert by its labels, so they must stay the same while a problem's events change.
-        NoticeKey key = NoticeKey.of(new Event(
+        FaultKey key = FaultKey.of(new Event(
                 level,
                 line.event(),
                 line.service(),

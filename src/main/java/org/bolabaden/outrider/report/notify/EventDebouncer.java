@@ -25,7 +25,7 @@ final class EventDebouncer {
             "route_lost",
             "route_contested");
 
-    private final Map<NoticeKey, Notice> waiting = new LinkedHashMap<>();
+    private final Map<FaultKey, FaultNotificationState> waiting = new LinkedHashMap<>();
     private UpdateGrace grace = UpdateGrace.NONE;
 
     /** Returns true if the event, which opens a problem, has to wait. */
@@ -37,7 +37,7 @@ final class EventDebouncer {
         if (!rules.delay().isSet() && !ofUpdate) {
             return false;
         }
-        waiting.merge(NoticeKey.of(event), Notice.open(event, at), (known, _) -> known.goesOn(event));
+        waiting.merge(FaultKey.of(event), FaultNotificationState.open(event, at), (known, _) -> known.goesOn(event));
         return true;
     }
 
@@ -45,10 +45,10 @@ final class EventDebouncer {
     void endBy(Event event) {
         if (endsACopy(event)) {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
-        } else if (NoticeKey.role(event) == EventRole.FORGETS) {
+        } else if (FaultKey.role(event) == EventAlertEffect.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (NoticeKey.role(event) == EventRole.CLOSES || NoticeKey.role(event) == EventRole.CLOSES_WITH_NEWS) {
-            waiting.remove(NoticeKey.of(event));
+        } else if (FaultKey.role(event) == EventAlertEffect.CLOSES || FaultKey.role(event) == EventAlertEffect.CLOSES_WITH_NEWS) {
+            waiting.remove(FaultKey.of(event));
         }
     }
 
@@ -56,22 +56,22 @@ final class EventDebouncer {
         return event.name().equals("backend_absent");
     }
 
-    void drop(Predicate<NoticeKey> ended) {
+    void drop(Predicate<FaultKey> ended) {
         waiting.keySet().removeIf(ended);
     }
 
     /** Takes the present verdict's grace, and returns the problems that have lasted long enough. */
-    List<Notice> lasting(UpdateGrace present, AlertDelay delay, Instant now) {
+    List<FaultNotificationState> lasting(UpdateGrace present, AlertDelay delay, Instant now) {
         grace = present;
-        List<Notice> due = waiting.values().stream()
+        List<FaultNotificationState> due = waiting.values().stream()
                 .filter(notice ->
                         !ready(notice, delay).isAfter(now) || notice.since().isAfter(now))
                 .toList();
-        due.forEach(notice -> waiting.remove(NoticeKey.of(notice.event())));
+        due.forEach(notice -> waiting.remove(FaultKey.of(notice.event())));
         return due;
     }
 
-    private Instant ready(Notice notice, AlertDelay delay) {
+    private Instant ready(FaultNotificationState notice, AlertDelay delay) {
         if (delay.isSet()) {
             return notice.since().plus(delay.untilAlert());
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Ntfy;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
 import org.bolabaden.outrider.support.observe.Event;
 
 /**

@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.report.notify;
 
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.observe.Event;
@@ -13,7 +13,7 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param receiver the receiver's name, so that it is not notified of its own failures
  * @param readByPeople whether it gets one message for an incident from the whole fleet, and not each node's own view
  */
-public record ReceiverRules(String receiver, Selection selection, Receiver.Pace pace, boolean readByPeople) {
+public record ReceiverRules(String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
     // The verdict has a cause for each of these. Coming at times of their own, they would make more messages of one
     // incident.
     private static final Set<String> IN_THE_VERDICT = Set.of(
@@ -37,7 +37,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
             "notification_failed");
 
     /** The rules of a receiver. */
-    public static ReceiverRules of(Receiver receiver) {
+    public static ReceiverRules of(NotificationReceiver receiver) {
         return new ReceiverRules(
                 receiver.name(),
                 receiver.selection(),
@@ -68,7 +68,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
         if (concernsThisReceiver(event)) {
             return false;
         }
-        return switch (NoticeKey.role(event)) {
+        return switch (FaultKey.role(event)) {
             case CLOSES, CLOSES_WITH_NEWS, FORGETS -> true;
             case OPENS, NEWS -> isTold(event) || EventDebouncer.endsACopy(event);
         };
@@ -89,8 +89,8 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
     }
 
     private boolean concernsThisReceiver(Event event) {
-        NoticeKey subject = NoticeKey.of(event);
-        return subject.isOf(NoticeKind.RECEIVER)
+        FaultKey subject = FaultKey.of(event);
+        return subject.isOf(NotifiableFaultKind.RECEIVER)
                 && subject.backend().filter(receiver::equals).isPresent();
     }
 }

@@ -18,8 +18,8 @@ final class UnsentPastEvents {
     // Events beyond this limit are only counted.
     private static final int MAX = 200;
 
-    private final Map<NoticeKey, Counted> news = new LinkedHashMap<>();
-    private final Map<NoticeKey, Counted> briefs = new LinkedHashMap<>();
+    private final Map<FaultKey, Counted> news = new LinkedHashMap<>();
+    private final Map<FaultKey, Counted> briefs = new LinkedHashMap<>();
     private long missed;
 
     /**
@@ -27,7 +27,7 @@ final class UnsentPastEvents {
      *
      * @param notice the last occurrence
      */
-    private record Counted(Notice notice, int times) {
+    private record Counted(FaultNotificationState notice, int times) {
         static Counted again(Counted before, Counted one) {
             return new Counted(one.notice(), before.times() + 1);
         }
@@ -42,15 +42,15 @@ final class UnsentPastEvents {
     }
 
     void addNews(Event event, Instant at) {
-        NoticeKey subject = NoticeKey.of(event);
+        FaultKey subject = FaultKey.of(event);
         if (news.containsKey(subject) || news.size() < MAX) {
-            news.merge(subject, new Counted(Notice.open(event, at), 1), Counted::again);
+            news.merge(subject, new Counted(FaultNotificationState.open(event, at), 1), Counted::again);
         } else {
             missed++;
         }
     }
 
-    void addBrief(NoticeKey subject, Notice over, Instant at) {
+    void addBrief(FaultKey subject, FaultNotificationState over, Instant at) {
         briefs.values().removeIf(brief -> brief.isForgotten(at));
         if (briefs.containsKey(subject) || briefs.size() < MAX) {
             briefs.merge(subject, new Counted(over, 1), Counted::again);
@@ -65,14 +65,14 @@ final class UnsentPastEvents {
         return missed;
     }
 
-    void drop(BiPredicate<NoticeKey, Notice> needless) {
+    void drop(BiPredicate<FaultKey, FaultNotificationState> needless) {
         List.of(news, briefs)
                 .forEach(all -> all.entrySet()
                         .removeIf(one ->
                                 needless.test(one.getKey(), one.getValue().notice())));
     }
 
-    void dropBriefs(Predicate<NoticeKey> needless) {
+    void dropBriefs(Predicate<FaultKey> needless) {
         briefs.keySet().removeIf(needless);
     }
 
@@ -92,7 +92,7 @@ final class UnsentPastEvents {
     }
 
     /** Hands each to the consumer, and forgets them all. */
-    void told(BiConsumer<NoticeKey, Notice> sent) {
+    void told(BiConsumer<FaultKey, FaultNotificationState> sent) {
         List.of(news, briefs).forEach(all -> all.forEach((subject, one) -> sent.accept(subject, one.notice())));
         news.clear();
         briefs.clear();

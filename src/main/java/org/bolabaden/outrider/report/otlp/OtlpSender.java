@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
-import org.bolabaden.outrider.support.http.BlockingCaller;
+import org.bolabaden.outrider.support.http.BlockingHttpClient;
 import org.bolabaden.outrider.support.time.Backoff;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
@@ -32,7 +32,7 @@ final class OtlpSender implements HttpSender {
     private static final Set<Integer> REPEATED = Set.of(429, 502, 503, 504);
 
     private final Backoff pauses = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
-    private final BlockingCaller caller = new BlockingCaller(SystemTrustManager::sockets, LONGEST_ANSWER);
+    private final BlockingHttpClient caller = new BlockingHttpClient(SystemTrustManager::sockets, LONGEST_ANSWER);
     private final HttpSenderConfig config;
 
     private OtlpSender(HttpSenderConfig config) {
@@ -50,7 +50,7 @@ final class OtlpSender implements HttpSender {
         };
     }
 
-    private record Received(BlockingCaller.Response response) implements HttpResponse {
+    private record Received(BlockingHttpClient.Response response) implements HttpResponse {
         @Override
         public int getStatusCode() {
             return response.status();
@@ -82,14 +82,14 @@ final class OtlpSender implements HttpSender {
         });
     }
 
-    private BlockingCaller.Response deliver(byte[] body) throws IOException, InterruptedException {
+    private BlockingHttpClient.Response deliver(byte[] body) throws IOException, InterruptedException {
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", config.getContentType()));
         config.getHeadersSupplier().get().forEach((name, values) -> headers.put(name, String.join(", ", values)));
         Deadline end = Deadline.after(config.getTimeout());
         for (int failures = 1; ; failures++) {
             Duration pause = pauses.after(failures);
             try {
-                BlockingCaller.Response response = caller.call("POST", config.getEndpoint(), headers, body, end);
+                BlockingHttpClient.Response response = caller.call("POST", config.getEndpoint(), headers, body, end);
                 if (!REPEATED.contains(response.status()) || !hasTimeAfter(pause, end)) {
                     return response;
                 }

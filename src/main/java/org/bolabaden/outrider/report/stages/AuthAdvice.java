@@ -3,8 +3,8 @@ package org.bolabaden.outrider.report.stages;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.routing.RoutingStage;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
-import org.bolabaden.outrider.support.cause.NameFault;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
  * Gives a request that Traefik answers with 500 the remedy for a login server that is named by its container. Without such an answer the
@@ -19,12 +19,12 @@ record AuthAdvice(RoutingStage discovery) {
                 .orElse(way);
     }
 
-    NameFault addedTo(NameFault name) {
-        StepFault fault = name.fault();
+    HostNameFault addedTo(HostNameFault name) {
+        RequestPathStepFault fault = name.fault();
         return remedy(name.host(), fault.why())
                 .map(next ->
-                        new StepFault(fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
-                .map(better -> new NameFault(name.host(), name.service(), better))
+                        new RequestPathStepFault(fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
+                .map(better -> new HostNameFault(name.host(), name.service(), better))
                 .orElse(name);
     }
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.report.verdict.NotReadyCauses;
 import org.bolabaden.outrider.report.verdict.VerdictInput;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Collects what is wrong with this node's files and with external services, each with its next step. */
 final class ConfigurationCauses {
@@ -30,7 +30,7 @@ final class ConfigurationCauses {
         this.now = now;
     }
 
-    static List<Cause> of(Stages stages, Instant now) {
+    static List<Cause> of(QueryableStages stages, Instant now) {
         ConfigurationCauses found = new ConfigurationCauses(now);
         Optional<SuspiciousChange> held = stages.registry().heldChange();
         if (held.isPresent()) {
@@ -136,10 +136,10 @@ final class ConfigurationCauses {
         return switch (provider) {
             case DnsSettings.Cloudflare cloudflare ->
                 "put a token that may edit the zone into "
-                        + cloudflare.tokenFile().map(QuotableText::missing).orElse("CF_API_TOKEN");
+                        + cloudflare.tokenFile().map(ConfigExcerptRedactor::missing).orElse("CF_API_TOKEN");
             case DnsSettings.Rfc2136 server ->
                 "put the key that may update " + server.zone() + " into "
-                        + server.keyFile().map(QuotableText::missing).orElse("a file, and name that in dns.key_file");
+                        + server.keyFile().map(ConfigExcerptRedactor::missing).orElse("a file, and name that in dns.key_file");
         };
     }
 

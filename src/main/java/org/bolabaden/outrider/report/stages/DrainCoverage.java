@@ -16,7 +16,7 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.plan.EffectiveBackends;
 
 /** Finds out whether a drain can move clients in a HAProxy whose file the user wrote. */
-record DrainCoverage(Stages stages) {
+record DrainCoverage(QueryableStages stages) {
     private static final int MAX_NAMES = 5;
     private static final Set<String> LASTING = Set.of("down", "maint", "missing");
 

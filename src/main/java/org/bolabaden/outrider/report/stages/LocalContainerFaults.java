@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.docker.Container;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /** Collects what this node holds against its own containers, for its verdict and for its peers. It asks nothing. */
 final class LocalContainerFaults {
@@ -20,16 +20,16 @@ final class LocalContainerFaults {
 
     private LocalContainerFaults() {}
 
-    static List<NameFault> of(Stages stages) {
+    static List<HostNameFault> of(QueryableStages stages) {
         return Stream.of(
-                        NodeStateCollector.usesFinders() ? found(stages) : Stream.<NameFault>empty(),
+                        NodeStateCollector.usesFinders() ? found(stages) : Stream.<HostNameFault>empty(),
                         unhealthy(stages),
                         stages.frontDoor().failedContainers().stream().map(new AuthAdvice(stages.discovery())::addedTo))
                 .flatMap(Function.identity())
                 .toList();
     }
 
-    private static Stream<NameFault> found(Stages stages) {
+    private static Stream<HostNameFault> found(QueryableStages stages) {
         return Stream.of(
                         stages.discovery().view().labelFaults().stream(),
                         stages.containers().faults().stream(),
@@ -39,7 +39,7 @@ final class LocalContainerFaults {
     }
 
     /** Traefik drops an unhealthy container by itself. One with a label of Outrider's own stays in use while its port is open. */
-    private static Stream<NameFault> unhealthy(Stages stages) {
+    private static Stream<HostNameFault> unhealthy(QueryableStages stages) {
         return stages.discovery().view().containers().stream()
                 .filter(container ->
                         container.health() == Container.Health.UNHEALTHY && container.hasLabelBelow("outrider."))
@@ -51,12 +51,12 @@ final class LocalContainerFaults {
                         .map(backend -> unhealthy(container, backend)));
     }
 
-    private static NameFault unhealthy(Container container, Backend backend) {
+    private static HostNameFault unhealthy(Container container, Backend backend) {
         String service = backend.id().service().value();
-        return new NameFault(
+        return new HostNameFault(
                 service,
                 Optional.of(service),
-                new StepFault(
+                new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
                         UNHEALTHY,
                         "an unhealthy container",

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -37,8 +37,8 @@ record MissingCertificates(
      * @param refused the hosts for which this node's proxy shows a certificate that browsers refuse
      * @param failing the hosts whose containers are down, since the check refuses the certificate of their node
      */
-    List<NameFault> faults(Set<String> refused, Set<String> failing) {
-        Map<String, StepFault> found = new LinkedHashMap<>();
+    List<HostNameFault> faults(Set<String> refused, Set<String> failing) {
+        Map<String, RequestPathStepFault> found = new LinkedHashMap<>();
         for (Order order : orders) {
             order.failure()
                     .ifPresent(failure -> hosts(order).forEach(host -> found.putIfAbsent(host, failed(host, failure))));
@@ -49,7 +49,7 @@ record MissingCertificates(
                         .or(() -> refused.contains(host) ? Optional.empty() : Optional.of(notOrdered()))
                         .ifPresent(fault -> found.putIfAbsent(host, fault)));
         return found.entrySet().stream()
-                .map(one -> new NameFault(one.getKey(), one.getValue()))
+                .map(one -> new HostNameFault(one.getKey(), one.getValue()))
                 .toList();
     }
 
@@ -59,8 +59,8 @@ record MissingCertificates(
         return covered.isEmpty() ? List.of(order.names().names().getFirst()) : covered;
     }
 
-    private StepFault failed(String host, Failure failure) {
-        return new StepFault(
+    private RequestPathStepFault failed(String host, Failure failure) {
+        return new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE,
                 "order_failed",
                 lacks.test(host) ? "no certificate" : "a failing certificate request",
@@ -74,7 +74,7 @@ record MissingCertificates(
         return remedy.isEmpty() ? MORE : remedy + (remedy.endsWith(".") ? " " : ". ") + MORE;
     }
 
-    private Optional<StepFault> awaited(String host) {
+    private Optional<RequestPathStepFault> awaited(String host) {
         return orders.stream()
                 .filter(order -> order.names().covers(host))
                 .findFirst()
@@ -83,8 +83,8 @@ record MissingCertificates(
                         : awaited(order, String.join(", ", stray.apply(host))));
     }
 
-    private static StepFault withoutWildcard(Order order) {
-        return new StepFault(
+    private static RequestPathStepFault withoutWildcard(Order order) {
+        return new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE,
                 "not_ordered",
                 "no certificate",
@@ -95,12 +95,12 @@ record MissingCertificates(
     }
 
     /** The authority refuses a name with a stale record only after the fleet's own test has run out of time, so that is told before. */
-    private static StepFault awaited(Order order, String strayAddresses) {
+    private static RequestPathStepFault awaited(Order order, String strayAddresses) {
         String state = order.state().isEmpty() ? "the fleet is requesting one" : order.state();
         boolean usual = strayAddresses.isEmpty();
-        return new StepFault(
+        return new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE,
-                StepFault.AWAITED,
+                RequestPathStepFault.AWAITED,
                 "no certificate yet",
                 usual
                         ? state
@@ -113,8 +113,8 @@ record MissingCertificates(
                 false);
     }
 
-    private static StepFault notOrdered() {
-        return new StepFault(
+    private static RequestPathStepFault notOrdered() {
+        return new RequestPathStepFault(
                 RequestPathStep.CERTIFICATE,
                 "not_ordered",
                 "no certificate",

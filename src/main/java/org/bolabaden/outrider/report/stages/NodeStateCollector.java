@@ -16,8 +16,8 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.watch.CopyCondition;
-import org.bolabaden.outrider.health.budget.EdgeBudgets;
+import org.bolabaden.outrider.fleet.watch.CopyUnreadyReason;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -26,7 +26,7 @@ import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.CheckFault;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
-import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.DetectedCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.StartingCopies;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 /** Copies what the stages know into one {@link NodeState}. It judges nothing, and asks no proxy and no peer. */
 final class NodeStateCollector {
 
-    private final Stages stages;
+    private final QueryableStages stages;
     private final Instant now = Instant.now();
     private final Plan plan;
     private final Map<BackendId, BackendHealth> health;
@@ -45,7 +45,7 @@ final class NodeStateCollector {
     private final EventSilences planned;
     private final NodeName self;
 
-    NodeStateCollector(Stages stages) {
+    NodeStateCollector(QueryableStages stages) {
         this.stages = stages;
         plan = stages.plan();
         health = stages.health().snapshot();
@@ -69,7 +69,7 @@ final class NodeStateCollector {
             failures.removeIf(
                     cause -> cause.kind() == CauseKind.PART && cause.subject().equals("traefik_metrics"));
         }
-        NameFaults names = new NameFaults(stages, plan, health, planned);
+        RequestPathFaultCollector names = new RequestPathFaultCollector(stages, plan, health, planned);
         LocalProxyEvidence edge = new LocalProxyEvidence(
                 stages.frontDoor().ways().stream()
                         .map(new AuthAdvice(stages.discovery())::addedTo)
@@ -91,7 +91,7 @@ final class NodeStateCollector {
                 downSince(),
                 List.copyOf(failures),
                 edge,
-                usesFinders() ? new Findings(List.copyOf(found), names.found(), checkFaults()) : Findings.NONE);
+                usesFinders() ? new DetectedCauses(List.copyOf(found), names.found(), checkFaults()) : DetectedCauses.NONE);
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */
@@ -100,7 +100,7 @@ final class NodeStateCollector {
                         stages.services().backends().stream()
                                 .filter(backend -> stages.containers()
                                         .condition(backend.id())
-                                        .equals(Optional.of(CopyCondition.STARTING)))
+                                        .equals(Optional.of(CopyUnreadyReason.STARTING)))
                                 .map(backend -> StartingCopies.note(backend.id().service(), backend.node(), now)),
                         PlannedRouting.of(plan).gone().all().stream()
                                 .filter(gone -> gone.missing().isStarting()
@@ -211,7 +211,7 @@ final class NodeStateCollector {
                 : VerdictInput.Contact.DOUBTFUL;
     }
 
-    private EdgeBudgets budgets() {
+    private EdgeProbeBudgets budgets() {
         return stages.discovery().links().edges().budgets();
     }
 }

@@ -18,7 +18,7 @@ final class OutputCauses {
     private OutputCauses() {}
 
     /** Returns the cause of an output, as an outage of the services that no proxy knows without it. */
-    static Optional<Cause> of(OutputStatus output, Stages stages) {
+    static Optional<Cause> of(OutputStatus output, QueryableStages stages) {
         return of(output).map(cause -> {
             List<String> missing = stages.unrendered()
                     .of(

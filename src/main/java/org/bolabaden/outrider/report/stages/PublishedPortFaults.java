@@ -19,9 +19,9 @@ import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.report.verdict.CheckFaults;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -34,7 +34,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     /** The container's own node may need this time to notice a failure too. */
     private static final Duration HEAD_START = Duration.ofSeconds(3);
 
-    static PublishedPortFaults of(Stages stages, Supplier<Map<BackendId, BackendHealth>> health) {
+    static PublishedPortFaults of(QueryableStages stages, Supplier<Map<BackendId, BackendHealth>> health) {
         List<Backend> backends = stages.discovery().view().labelledServices().stream()
                 .sorted()
                 .flatMap(name -> stages.services().service(new ServiceName(name)).stream())
@@ -44,7 +44,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     }
 
     /** Finds the ports that are open for the node that reports, and closed for this one. */
-    Stream<NameFault> behindFirewall(NodeName node, NodeReport report, Instant now) {
+    Stream<HostNameFault> behindFirewall(NodeName node, NodeReport report, Instant now) {
         return backends.stream()
                 .filter(backend -> backend.node().equals(node) && isHealthy(backend, report))
                 .flatMap(backend ->
@@ -58,10 +58,10 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                                 && one.published() == backend.address().port());
     }
 
-    private static NameFault closed(Backend backend, FailureReason why) {
+    private static HostNameFault closed(Backend backend, FailureReason why) {
         return fault(
                 backend,
-                new StepFault(
+                new RequestPathStepFault(
                         RequestPathStep.HOP,
                         "closed_port",
                         "a port on " + backend.node() + " that this node does not reach",
@@ -75,7 +75,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
     }
 
     /** Finds this node's containers that publish their port at another address than the one that the nodes connect to. */
-    Stream<NameFault> atOtherAddress(List<Container> running, Instant now) {
+    Stream<HostNameFault> atOtherAddress(List<Container> running, Instant now) {
         return backends.stream()
                 .filter(backend ->
                         backend.local() && HostName.isAddress(backend.address().host()))
@@ -83,7 +83,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                 .flatMap(backend -> running.stream().flatMap(container -> misplaced(backend, container).stream()));
     }
 
-    private static Optional<NameFault> misplaced(Backend backend, Container container) {
+    private static Optional<HostNameFault> misplaced(Backend backend, Container container) {
         Endpoint wanted = backend.address();
         List<Container.Port> ports = container.ports().stream()
                 .filter(port -> port.published() == wanted.port() && !port.udp())
@@ -97,7 +97,7 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
         }
         return Optional.of(fault(
                 backend,
-                new StepFault(
+                new RequestPathStepFault(
                         RequestPathStep.CONTAINER,
                         "other_address",
                         "a port that is published at another address",
@@ -118,8 +118,8 @@ record PublishedPortFaults(List<Backend> backends, Map<BackendId, BackendHealth>
                 .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()));
     }
 
-    private static NameFault fault(Backend backend, StepFault fault) {
+    private static HostNameFault fault(Backend backend, RequestPathStepFault fault) {
         String service = backend.id().service().value();
-        return new NameFault(service, Optional.of(service), fault);
+        return new HostNameFault(service, Optional.of(service), fault);
     }
 }

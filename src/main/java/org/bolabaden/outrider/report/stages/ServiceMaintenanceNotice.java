@@ -8,7 +8,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** What the operator is told of a service that is closed for maintenance. */
-public record ServiceMaintenanceNotice(Stages stages, Service service) {
+public record ServiceMaintenanceNotice(QueryableStages stages, Service service) {
 
     /** Returns how the operator reaches the application past the proxies. Only its own node knows a container's address. */
     public Optional<String> look() {

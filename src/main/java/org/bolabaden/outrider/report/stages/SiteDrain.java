@@ -27,14 +27,14 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.SiteClosure;
 
 /** Closes a site that an operator drains by its name: every service at its host, and at its container's name with or without www. */
-record SiteDrain(Stages stages, Service site) {
+record SiteDrain(QueryableStages stages, Service site) {
 
     /**
      * Returns the site that the target names; empty if it is none for which Outrider writes a proxy's file.
      *
      * @throws DrainRefusedException if the request has a message that no visitor could be shown
      */
-    static Optional<SiteDrain> of(Stages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+    static Optional<SiteDrain> of(QueryableStages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
             throws DrainRefusedException {
         Optional<Service> service = Optional.empty();
         if (target instanceof DrainTarget.OfService named) {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.FileContent;
 import org.bolabaden.outrider.support.files.FileVersion;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
@@ -57,14 +57,14 @@ public final class UnrenderedServices {
             return false;
         }
         boolean http = service.section() == Section.HTTP;
-        return switch (Proxy.of(template)) {
+        return switch (ProxyKind.of(template)) {
             case TRAEFIK -> http;
             case HAPROXY ->
                 template.isBuiltinOrCopy()
                         ? http == template.kind().endsWith("-http")
                         : !http
                                 && templates.stream()
-                                                .filter(other -> Proxy.of(other) == Proxy.HAPROXY)
+                                                .filter(other -> ProxyKind.of(other) == ProxyKind.HAPROXY)
                                                 .count()
                                         == 1;
             case OTHER -> false;
@@ -73,7 +73,7 @@ public final class UnrenderedServices {
 
     private Set<String> named(List<Template> templates) {
         List<File> files = templates.stream()
-                .filter(template -> Proxy.of(template) != Proxy.OTHER)
+                .filter(template -> ProxyKind.of(template) != ProxyKind.OTHER)
                 .map(template -> template.output().toFile())
                 .toList();
         return words.of(

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.report.verdict.UpdateTimers;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventLog;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +40,9 @@ public final class VerdictStage implements Stage {
     private static final int SHARE = 50;
     private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 
-    private final Supplier<Stages> stages;
+    private final Supplier<QueryableStages> stages;
     private final LatestVerdict published;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final AtomicBoolean news = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
     // These four are guarded by this object's lock.
@@ -53,10 +53,10 @@ public final class VerdictStage implements Stage {
     private volatile Deadline stale = Deadline.after(OLDEST);
 
     /** Creates the stage, which asks for the other stages only once it has started. */
-    public VerdictStage(Supplier<Stages> stages, LatestVerdict published, EventLog events) {
+    public VerdictStage(Supplier<QueryableStages> stages, LatestVerdict published, EventLog events) {
         this.stages = stages;
         this.published = published;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "verdict",
                 Duration.ofMinutes(5),
                 OLDEST,
@@ -110,7 +110,7 @@ public final class VerdictStage implements Stage {
 
     private NodeStateWithVerdict judgeNow() {
         stale = Deadline.after(OLDEST);
-        Stages all = stages.get();
+        QueryableStages all = stages.get();
         NodeState state = new NodeStateCollector(all).read();
         List<Set<String>> reports =
                 new ArrayList<>(all.peers().fleet().healthyRoutes().values());
@@ -123,7 +123,7 @@ public final class VerdictStage implements Stage {
         return new NodeStateWithVerdict(state, published.publish(all.history().dated(advised)));
     }
 
-    private static ContainerAdvice advice(Stages all) {
+    private static ContainerAdvice advice(QueryableStages all) {
         Map<NodeName, ContainerAdvice.OfNode> nodes = new HashMap<>();
         Map<NodeName, Set<String>> reports = all.peers().fleet().healthyRoutes();
         all.peers()

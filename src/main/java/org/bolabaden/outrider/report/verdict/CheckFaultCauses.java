@@ -23,7 +23,7 @@ final class CheckFaultCauses {
 
     private CheckFaultCauses() {}
 
-    static List<Cause> of(VerdictInput facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
+    static List<Cause> of(VerdictInput facts, VerdictPhrases words, ServiceCauses judged, HostNameFaultCauses names) {
         Map<Place, Victims> found = new LinkedHashMap<>();
         for (OfService service : facts.services()) {
             boolean down = judged.conditions().get(service.name()) == Condition.DOWN

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
 import org.bolabaden.outrider.health.probe.FailureReason;
 
@@ -37,7 +37,7 @@ public final class CheckFaults {
     }
 
     /** Returns the fault of a Traefik that explains why a check through it has timed out; empty if it does not. */
-    public static Optional<CheckFault> ofEdge(FailureReason why, EdgeBudget edge) {
+    public static Optional<CheckFault> ofEdge(FailureReason why, EdgeProbeBudget edge) {
         boolean inHandshake =
                 why.kind().equals(FailureReason.Kind.TLS) && why.detail().equals("timeout");
         if (!inHandshake && !why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT)) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.observe.NameListFormatter;
 
 /**
@@ -88,7 +88,7 @@ public final class CrashLoops {
         });
         for (Cause cause : verdict.causes().reversed()) {
             // The wait for a first certificate shows and hides as a new site's routers arrive.
-            if (cause.subject().startsWith(StepFault.AWAITED)) {
+            if (cause.subject().startsWith(RequestPathStepFault.AWAITED)) {
                 continue;
             }
             cause.about()

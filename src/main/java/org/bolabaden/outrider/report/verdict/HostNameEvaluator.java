@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.WantedName;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.verdict.RouteEvidence.Result;
@@ -134,9 +134,9 @@ final class HostNameEvaluator {
     }
 
     /** The rows of services.yaml and of ports always become services. A name under {@code tls.domains} asks only for a certificate. */
-    private Stream<WantedName> rowsWithoutService() {
-        List<WantedName> rows = PlannedRouting.of(state.plan()).names().rows().stream()
-                .filter(row -> row.node().isPresent() && row.source() != WantedName.Source.TLS_DOMAINS)
+    private Stream<RequestedName> rowsWithoutService() {
+        List<RequestedName> rows = PlannedRouting.of(state.plan()).names().rows().stream()
+                .filter(row -> row.node().isPresent() && row.source() != RequestedName.Source.TLS_DOMAINS)
                 .filter(row -> !row.host().isEmpty() && !byName.containsKey(row.host()))
                 .toList();
         Set<String> served =
@@ -145,7 +145,7 @@ final class HostNameEvaluator {
     }
 
     /** Returns nothing for a name that this node need not serve: its node is drained, or keeps it at home. */
-    private Optional<RouteEvidence> ofRow(WantedName row, List<RouteEvidence> ways) {
+    private Optional<RouteEvidence> ofRow(RequestedName row, List<RouteEvidence> ways) {
         NodeName node = row.node().orElseThrow();
         if (state.planned().reason(node).isPresent()
                 || (ways.isEmpty() && row.refusal().isPresent())) {

@@ -28,7 +28,7 @@ final class NodeCauses {
     private static final int FEW = 3;
 
     private final VerdictInput facts;
-    private final NameCauses names;
+    private final HostNameFaultCauses names;
     private final VerdictPhrases words;
     private final ServiceCauses judged;
     private final Map<String, List<OfBackend>> backends = new HashMap<>();
@@ -39,7 +39,7 @@ final class NodeCauses {
     private final Set<String> failed = new HashSet<>();
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
-    NodeCauses(VerdictInput facts, VerdictPhrases words, ServiceCauses judged, NameCauses names) {
+    NodeCauses(VerdictInput facts, VerdictPhrases words, ServiceCauses judged, HostNameFaultCauses names) {
         this.names = names;
         this.judged = judged;
         this.facts = facts;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
 
 /**
- * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is {@linkplain NameVerdict judged} once,
+ * Makes a node's verdict in three steps. The checks and the findings give the causes. Then each name is {@linkplain HostNameVerdict judged} once,
  * from its causes and its evidence. The headline is worded last. Pure.
  */
 final class NodeEvaluator {
@@ -26,18 +26,18 @@ final class NodeEvaluator {
             Set.of(CauseKind.ISOLATION, CauseKind.SOCKET, CauseKind.DISCOVERY, CauseKind.HOP, CauseKind.PART);
 
     private final VerdictInput facts;
-    private final NameFacts names;
+    private final HostNameFacts names;
     private final VerdictPhrases words;
     private final Map<String, Condition> checked;
     private final Map<String, Condition> nodes;
     private final List<Cause> found;
-    private final Map<String, NameVerdict> judged = new LinkedHashMap<>();
+    private final Map<String, HostNameVerdict> judged = new LinkedHashMap<>();
 
-    NodeEvaluator(VerdictInput facts, NameFacts names) {
+    NodeEvaluator(VerdictInput facts, HostNameFacts names) {
         this.facts = facts;
         this.names = names;
         this.words = new VerdictPhrases(facts);
-        NameCauses steps = new NameCauses(facts);
+        HostNameFaultCauses steps = new HostNameFaultCauses(facts);
         ServiceCauses services = new ServiceCauses(facts, words, steps);
         NodeCauses ofNodes = new NodeCauses(facts, words, services, steps);
         List<Cause> ofSteps = steps.causes(services);
@@ -74,7 +74,7 @@ final class NodeEvaluator {
                         judged.values().stream().flatMap(name -> name.cause().stream()))
                 .sorted(WORST_FIRST)
                 .toList();
-        UnverifiedNames unverified = new UnverifiedNames(
+        UnverifiedHostNameText unverified = new UnverifiedHostNameText(
                 judged.values().stream()
                         .flatMap(name -> name.lacking().stream())
                         .toList(),
@@ -115,7 +115,7 @@ final class NodeEvaluator {
                 .distinct()
                 .forEach(name -> judged.put(
                         name,
-                        NameVerdict.of(
+                        HostNameVerdict.of(
                                 name,
                                 checked.getOrDefault(name, unchecked),
                                 byName.getOrDefault(name, List.of()),
@@ -152,7 +152,7 @@ final class NodeEvaluator {
     }
 
     private boolean isExcused(String name) {
-        NameVerdict one = judged.get(name);
+        HostNameVerdict one = judged.get(name);
         return one != null && one.excused();
     }
 

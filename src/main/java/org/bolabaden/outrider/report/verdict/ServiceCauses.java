@@ -18,7 +18,7 @@ import org.bolabaden.outrider.report.verdict.VerdictInput.OfService;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceCauses {
@@ -27,12 +27,12 @@ final class ServiceCauses {
 
     private final VerdictInput facts;
     private final VerdictPhrases words;
-    private final NameCauses names;
+    private final HostNameFaultCauses names;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
     /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
-    ServiceCauses(VerdictInput facts, VerdictPhrases words, NameCauses names) {
+    ServiceCauses(VerdictInput facts, VerdictPhrases words, HostNameFaultCauses names) {
         this.names = names;
         this.facts = facts;
         this.words = words;
@@ -133,7 +133,7 @@ final class ServiceCauses {
                 all.stream().limit(MAX_NAMED).map(this::why).collect(Collectors.joining("; ")),
                 all.stream()
                         .flatMap(backend -> names.ofContainer(backend).stream())
-                        .map(StepFault::next)
+                        .map(RequestPathStepFault::next)
                         .findFirst()
                         .orElse((dead ? "Look at its backends and their logs. " : "") + "'outrider explain "
                                 + service.name() + "' says more."),
@@ -143,7 +143,7 @@ final class ServiceCauses {
     }
 
     private String why(OfBackend backend) {
-        return names.ofContainer(backend).map(StepFault::why).orElse(backend.name() + ": " + backend.why());
+        return names.ofContainer(backend).map(RequestPathStepFault::why).orElse(backend.name() + ": " + backend.why());
     }
 
     private Instant lastChange(List<OfBackend> backends) {
@@ -190,7 +190,7 @@ final class ServiceCauses {
                 "",
                 why(backend),
                 names.ofContainer(backend)
-                        .map(StepFault::next)
+                        .map(RequestPathStepFault::next)
                         .orElse("Look at that backend and its log. 'outrider probe " + service.name()
                                 + "' checks it again."),
                 backend.since(),

@@ -45,7 +45,7 @@ public record Verdict(
 
     /** Returns the verdict by the checks and findings alone, in a time proportional to the number of backends. */
     public static Verdict of(VerdictInput facts) {
-        return new NodeEvaluator(facts, NameFacts.NONE).verdict();
+        return new NodeEvaluator(facts, HostNameFacts.NONE).verdict();
     }
 
     /**

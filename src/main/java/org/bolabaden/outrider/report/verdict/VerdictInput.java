@@ -8,8 +8,8 @@ import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.NameFault;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
  * The inputs from which an overview is made.
@@ -165,9 +165,9 @@ public record VerdictInput(
      * @param node the node at which it fails
      * @param services the services that it concerns; none if the name has become no service
      */
-    public record OfName(NameFault name, String node, List<String> services) {
+    public record OfName(HostNameFault name, String node, List<String> services) {
 
-        public StepFault fault() {
+        public RequestPathStepFault fault() {
             return name.fault();
         }
     }

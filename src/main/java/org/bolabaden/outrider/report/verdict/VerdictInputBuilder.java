@@ -42,8 +42,8 @@ final class VerdictInputBuilder {
                 state.faults());
     }
 
-    NameFacts names(Set<String> updating) {
-        return new NameFacts(
+    HostNameFacts names(Set<String> updating) {
+        return new HostNameFacts(
                 new HostNameEvaluator(state, services).all(),
                 state.edge().faults().stream()
                         .flatMap(fault -> fault.services().stream())

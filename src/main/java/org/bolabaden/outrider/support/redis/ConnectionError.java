@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {
@@ -38,7 +38,7 @@ public final class ConnectionError {
                         REFUSED_LOGIN + " (" + refusal.code() + "): check that the password file has the right"
                                 + " password";
                     case RedisRefusedException refusal -> "refused: " + text;
-                    case NoSuchFileException none -> QuotableText.missing(Path.of(text)) + " does not exist";
+                    case NoSuchFileException none -> ConfigExcerptRedactor.missing(Path.of(text)) + " does not exist";
                     case AccessDeniedException none -> text + " may not be read";
                     case SSLException broken -> "TLS: " + text;
                     default -> text;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.secret.SecretFile;
 import org.bolabaden.outrider.support.tls.HostnameVerification;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
@@ -123,7 +123,7 @@ public record RedisConnector(
     private static Future<RedisConnection> authenticate(
             RedisConnection link, ConnectionTarget target, String password, Duration within) {
         String[] words = target.login()
-                .flatMap(Login::user)
+                .flatMap(LoginCredentials::user)
                 .map(user -> List.of("AUTH", user, password))
                 .orElseGet(() -> List.of("AUTH", password))
                 .toArray(String[]::new);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.SecretsInUse;
 import org.bolabaden.outrider.support.observe.TextFileDecoder;
 
@@ -77,7 +77,7 @@ public final class SecretFile {
         } catch (RegularFileReader.UnfitException unfit) {
             throw new IOException(file + ": " + unfit.getMessage() + ", so it cannot be used as a secret", unfit);
         } catch (NoSuchFileException missing) {
-            throw new IOException(QuotableText.missing(file) + ": no such file", missing);
+            throw new IOException(ConfigExcerptRedactor.missing(file) + ": no such file", missing);
         } catch (AccessDeniedException denied) {
             throw new IOException(file + ": may not be read by this user", denied);
         }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.support.observe.Worker;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,8 @@ public final class SystemdNotify implements AutoCloseable {
     private final boolean watched;
     private final Service service;
     private final Consumer<String> failed;
-    private final Commands commands = new Commands();
-    private final Worker worker;
+    private final ProcessRunner commands = new ProcessRunner();
+    private final PeriodicWorker worker;
     private final Deadline latestStart = Deadline.after(LONGEST_START);
     private boolean ready;
     private String status = "";
@@ -62,7 +62,7 @@ public final class SystemdNotify implements AutoCloseable {
         this.pace = socket.watchdog().map(time -> time.dividedBy(2)).orElse(PACE);
         this.service = service;
         this.failed = failed;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "systemd", LONGEST_START, pace, Duration.ZERO, this::turn, bug -> failed.accept(bug.toString()));
     }
 
@@ -111,14 +111,14 @@ public final class SystemdNotify implements AutoCloseable {
         @Nullable
         String fault =
                 switch (commands.run(command(assignments), environment, limit)) {
-                    case Commands.Result.Ended ended when ended.exit() == 0 -> null;
-                    case Commands.Result.Ended ended -> PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
-                    case Commands.Result.TimedOut late ->
+                    case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> null;
+                    case ProcessRunner.Result.Ended ended -> PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
+                    case ProcessRunner.Result.TimedOut late ->
                         PROGRAM + " did not end within " + late.limit().toSeconds() + " s";
-                    case Commands.Result.NotStarted missing ->
+                    case ProcessRunner.Result.NotStarted missing ->
                         PROGRAM + " does not start: " + missing.reason()
                                 + "; install systemd, or use Type=exec without WatchdogSec";
-                    case Commands.Result.Stopped stopped -> null;
+                    case ProcessRunner.Result.Stopped stopped -> null;
                 };
         if (fault != null && !silent) {
             failed.accept(fault);

@@ -26,7 +26,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.secret.RegularFileReader;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
@@ -72,7 +72,7 @@ public final class PemFiles {
         private final Purpose purpose;
 
         UnreadableException(Purpose purpose, Path file, Exception cause) {
-            super((cause instanceof NoSuchFileException ? QuotableText.missing(file) : file) + ": " + describe(cause));
+            super((cause instanceof NoSuchFileException ? ConfigExcerptRedactor.missing(file) : file) + ": " + describe(cause));
             this.purpose = purpose;
         }
 

@@ -30,11 +30,11 @@ class HaproxyCertificateSocketTest {
     @EnumSource
     void aRunningHaproxyFollowsTheCertificates(HaproxyVersion version) throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("ca"));
-        KeyedCertificate first = authority.issue("shop.example.org").keyed();
-        KeyedCertificate renewed = authority
+        CertificateWithKey first = authority.issue("shop.example.org").keyed();
+        CertificateWithKey renewed = authority
                 .issueWithKey("genrsa -out %s 2048", "shop.example.org")
                 .keyed();
-        KeyedCertificate wild = authority.issue("*.example.net").keyed();
+        CertificateWithKey wild = authority.issue("*.example.net").keyed();
         Path certificates = directory.resolve("outrider-certificates");
         StartedFiles.WRITER.keepForHaproxy(certificates, List.of());
         RuntimeSocket runtime = new RuntimeSocket(directory.resolve("s").toString(), Duration.ofSeconds(30));
@@ -52,7 +52,7 @@ class HaproxyCertificateSocketTest {
             // A transaction that an Outrider left open when it was killed.
             runtime.say("set ssl cert "
                     + certificates.resolve(
-                            CertificateText.fileName(first.facts().names())) + " <<\n" + first.chainPem()
+                            PemBundleCodec.fileName(first.facts().names())) + " <<\n" + first.chainPem()
                     + first.keyPem());
             socket.follow(List.of(wild, renewed));
             assertThat(shown("shop.example.org")).contains(renewed.chainPem());

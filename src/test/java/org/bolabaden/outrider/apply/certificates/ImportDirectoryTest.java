@@ -50,13 +50,13 @@ class ImportDirectoryTest {
         Files.writeString(directory.resolve(name), text);
     }
 
-    private List<KeyedCertificate> found() {
+    private List<CertificateWithKey> found() {
         imports.look(Instant.now());
         return imports.look(Instant.now());
     }
 
     private void assertFinds(TestAuthority.Issued... all) {
-        List<KeyedCertificate> found = found();
+        List<CertificateWithKey> found = found();
         assertThat(imports.faults()).isEmpty();
         assertThat(found.stream().map(one -> one.facts().fingerprint()))
                 .containsExactlyInAnyOrderElementsOf(

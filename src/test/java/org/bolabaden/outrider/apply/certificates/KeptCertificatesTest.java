@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is on the disk: the state directory, and the proxies' files. */
 @Tag("slow")
 class KeptCertificatesTest {
-    private static KeyedCertificate shop;
+    private static CertificateWithKey shop;
 
     @TempDir
     Path directory;
@@ -80,7 +80,7 @@ class KeptCertificatesTest {
         start().take(shop, Instant.now());
         Path held = directory.resolve("state/certificates/held");
         Files.writeString(
-                held.resolve("for-other.pem"), CertificateText.write(shop).substring(0, 300));
+                held.resolve("for-other.pem"), PemBundleCodec.write(shop).substring(0, 300));
 
         assertThat(start().all()).containsExactly(shop);
         assertThat(events).extracting(Event::name).containsExactly("certificate_taken", "state_unreadable");
@@ -91,8 +91,8 @@ class KeptCertificatesTest {
     void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
         Path traefik = CertificatePaths.traefikFileBeside(rendered());
         Path haproxy = directory.resolve("haproxy");
-        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
-        StartedFiles.WRITER.keepForHaproxy(haproxy, CertificateText.forProxies(List.of(shop)));
+        StartedFiles.WRITER.keepForTraefik(rendered(), PemBundleCodec.forProxies(List.of(shop)), port);
+        StartedFiles.WRITER.keepForHaproxy(haproxy, PemBundleCodec.forProxies(List.of(shop)));
 
         for (Path delivered : List.of(traefik, haproxy)) {
             DirectoryListing.delete(directory.resolve("state"));
@@ -105,11 +105,11 @@ class KeptCertificatesTest {
     void aCertificateWhoseFileWasEmptiedIsRestoredFromTheProxy() throws IOException {
         Path traefik = CertificatePaths.traefikFileBeside(rendered());
         start().take(shop, Instant.now());
-        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), PemBundleCodec.forProxies(List.of(shop)), port);
         Files.writeString(
                 directory
                         .resolve("state/certificates/held")
-                        .resolve(CertificateText.fileName(shop.facts().names())),
+                        .resolve(PemBundleCodec.fileName(shop.facts().names())),
                 "");
 
         assertThat(start(traefik).all()).containsExactly(shop);
@@ -122,7 +122,7 @@ class KeptCertificatesTest {
         Path file = CertificatePaths.traefikFileBeside(rendered());
         Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
 
-        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), PemBundleCodec.forProxies(List.of(shop)), port);
 
         assertThat(mode(file)).isEqualTo(expected);
     }
@@ -136,7 +136,7 @@ class KeptCertificatesTest {
         Files.setAttribute(Files.createFile(rendered()), "unix:gid", traefik);
         Files.setAttribute(rendered(), "unix:mode", 0640);
 
-        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), PemBundleCodec.forProxies(List.of(shop)), port);
 
         Path keys = CertificatePaths.traefikFileBeside(rendered());
         assertThat(mayRead(keys, traefik, traefik)).as("Traefik reads").isTrue();
@@ -149,7 +149,7 @@ class KeptCertificatesTest {
         Files.setAttribute(directory, "unix:mode", 0755);
         Files.setAttribute(Files.createFile(rendered()), "unix:mode", Integer.parseInt(routersMode, 8));
 
-        StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
+        StartedFiles.WRITER.keepForTraefik(rendered(), PemBundleCodec.forProxies(List.of(shop)), port);
 
         assertThat(mode(CertificatePaths.traefikFileBeside(rendered()))).isEqualTo("rw-------");
     }
@@ -173,12 +173,12 @@ class KeptCertificatesTest {
                     .until(() -> SocketOwners.read(port).isListening());
 
             assertThatThrownBy(() -> StartedFiles.WRITER.keepForTraefik(
-                            rendered(), CertificateText.forProxies(List.of(shop)), port))
+                            rendered(), PemBundleCodec.forProxies(List.of(shop)), port))
                     .hasMessageContaining("runs as user 65534");
             assertThat(file).doesNotExist();
 
             Files.setAttribute(directory, "unix:mode", 02750);
-            StartedFiles.WRITER.keepForTraefik(rendered(), CertificateText.forProxies(List.of(shop)), port);
+            StartedFiles.WRITER.keepForTraefik(rendered(), PemBundleCodec.forProxies(List.of(shop)), port);
             assertThat(file).exists();
         } finally {
             listener.destroyForcibly();

@@ -37,8 +37,8 @@ public final class TestAuthority {
             return fullChain() + key;
         }
 
-        public KeyedCertificate keyed() throws UnusableCertificateException {
-            return CertificateText.read("# imported by alder\n" + withKey()).getFirst();
+        public CertificateWithKey keyed() throws UnusableCertificateException {
+            return PemBundleCodec.read("# imported by alder\n" + withKey()).getFirst();
         }
     }
 

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.GeneratedRegistries;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,9 +105,9 @@ class GeneratedConfigurationTest {
                 directory.resolve("tcp.cfg").toString(),
                 "-f",
                 directory.resolve("http.cfg").toString());
-        assertThat(new Commands().run(words, Map.of("OUTRIDER_CHECK", "1"), Duration.ofSeconds(30)))
+        assertThat(new ProcessRunner().run(words, Map.of("OUTRIDER_CHECK", "1"), Duration.ofSeconds(30)))
                 .as("seed %d, %s", seed, version)
-                .isInstanceOfSatisfying(Commands.Result.Ended.class, ended -> {
+                .isInstanceOfSatisfying(ProcessRunner.Result.Ended.class, ended -> {
                     assertThat(ended.exit()).as(ended.output()).isZero();
                     assertThat(ended.output().replace("Configuration file is valid", ""))
                             .as("seed %d, %s", seed, version)

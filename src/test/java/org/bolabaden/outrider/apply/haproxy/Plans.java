@@ -23,8 +23,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.health.weights.WeightShare;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerHandling;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -85,7 +85,7 @@ public final class Plans {
                         Optional.empty(),
                         ServerRule.WEIGHTS,
                         "test",
-                        ServerHandling.PLAIN,
+                        ServerApplyOptions.PLAIN,
                         Optional.of(new WeightShare(new Percent(percent), "slow"))));
         return this;
     }
@@ -99,7 +99,7 @@ public final class Plans {
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        ServerHandling.of(Order.SERVE_AS_IF_UP)));
+                        ServerApplyOptions.of(Order.SERVE_AS_IF_UP)));
         return this;
     }
 
@@ -112,7 +112,7 @@ public final class Plans {
                         Role.ACTIVE,
                         Optional.empty(),
                         "test",
-                        new ServerHandling(Order.AWAIT_CHECK, true, false, false)));
+                        new ServerApplyOptions(Order.AWAIT_CHECK, true, false, false)));
         return this;
     }
 

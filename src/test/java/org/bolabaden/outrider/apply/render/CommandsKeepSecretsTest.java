@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.engine.TemplateException;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class CommandsKeepSecretsTest {
     @TempDir
     Path directory;
 
-    private final Commands commands = new Commands();
+    private final ProcessRunner commands = new ProcessRunner();
 
     @AfterEach
     void close() {

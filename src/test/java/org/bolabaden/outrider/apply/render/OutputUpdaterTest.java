@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.render.check.PreviousOutput;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.files.AtomicFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class OutputUpdaterTest {
     @Test
     void traefiksFileIsWrittenBeforeHaproxysIsRendered() throws IOException {
         Path routers = node.directory.resolve("routers.yaml");
-        node.checks.put(Proxy.HAPROXY, new OutputCheck() {
+        node.checks.put(ProxyKind.HAPROXY, new OutputCheck() {
             @Override
             public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
                 assertThat(routers).exists();
@@ -217,7 +217,7 @@ class OutputUpdaterTest {
 
     @Test
     void whatWasThereBeforeUsIsHeldWhileItDefinesWhatWouldBeLost() throws IOException {
-        node.checks.put(Proxy.HAPROXY, losing("frontend stats"));
+        node.checks.put(ProxyKind.HAPROXY, losing("frontend stats"));
         node.restart();
         Template template = node.template("a.cfg", OutputsFixture.SOURCE);
         Files.writeString(template.output(), "frontend stats\n");
@@ -245,7 +245,7 @@ class OutputUpdaterTest {
 
     @Test
     void forceReplacesWhatWasThereBeforeUsAndKeepsACopy() throws IOException {
-        node.checks.put(Proxy.HAPROXY, losing("frontend stats"));
+        node.checks.put(ProxyKind.HAPROXY, losing("frontend stats"));
         node.restart();
         Template template = node.template("a.cfg", OutputsFixture.SOURCE);
         Files.writeString(template.output(), "frontend stats\n");
@@ -264,9 +264,9 @@ class OutputUpdaterTest {
     @Test
     void whatAUserWritesIntoHisPartIsCheckedAndMadeLive() throws IOException {
         node.checks.put(
-                Proxy.HAPROXY,
+                ProxyKind.HAPROXY,
                 new HaproxyOutputCheck(
-                        List.of(node.checks.get(Proxy.HAPROXY)),
+                        List.of(node.checks.get(ProxyKind.HAPROXY)),
                         new RenderingContext(OptionalLong::empty, event -> {})));
         node.restart();
         Template template =

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.ValidateCommand;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,7 +198,7 @@ class OutputsFaultsTest {
     @Test
     void oneBadFileDoesNotHoldBackTheOthersOfItsProxy() throws IOException {
         node.checks.put(
-                Proxy.TRAEFIK,
+                ProxyKind.TRAEFIK,
                 candidates -> candidates.stream()
                         .filter(candidate -> candidate.text().contains("bad"))
                         .map(candidate -> candidate.file() + ": is bad")
@@ -235,7 +235,7 @@ class OutputsFaultsTest {
     void anEditDuringTheCheckIsNotOverwritten() throws IOException {
         Template template = node.template("traefik/a.yaml", OutputsFixture.SOURCE);
         node.apply();
-        node.checks.put(Proxy.TRAEFIK, candidates -> {
+        node.checks.put(ProxyKind.TRAEFIK, candidates -> {
             try {
                 Files.writeString(template.output(), "by hand");
             } catch (IOException full) {

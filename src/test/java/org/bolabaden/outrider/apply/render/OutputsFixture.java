@@ -18,10 +18,10 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** A node's outputs in a directory, with reloads and checks that are recorded, and a clock that is set. */
 final class OutputsFixture {
@@ -35,7 +35,7 @@ final class OutputsFixture {
     final List<Template> reloaded = new ArrayList<>();
     final List<List<Candidate>> checked = new ArrayList<>();
     final List<Template> templates = new ArrayList<>();
-    final Map<Proxy, OutputCheck> checks = new EnumMap<>(Proxy.class);
+    final Map<ProxyKind, OutputCheck> checks = new EnumMap<>(ProxyKind.class);
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     Reload.Outcome outcome = new Reload.Outcome.Live(Duration.ofMillis(7));
     boolean crash;
@@ -62,7 +62,7 @@ final class OutputsFixture {
     Duration limit = Duration.ofSeconds(10);
     RenderLimits rendering = RenderLimits.DEFAULT;
     TemplateModel model = TestModels.model(100, "redis");
-    private Commands commands = new Commands();
+    private ProcessRunner commands = new ProcessRunner();
     private OutputUpdater outputs;
     private volatile Runnable judged = () -> {};
 
@@ -70,8 +70,8 @@ final class OutputsFixture {
         this.directory = directory;
         this.stateDir = directory.resolve("state/outputs");
         Files.createDirectories(directory.resolve("traefik"));
-        checks.put(Proxy.TRAEFIK, this::check);
-        checks.put(Proxy.HAPROXY, this::check);
+        checks.put(ProxyKind.TRAEFIK, this::check);
+        checks.put(ProxyKind.HAPROXY, this::check);
         restart();
     }
 
@@ -83,12 +83,12 @@ final class OutputsFixture {
     /** As a new process. */
     void restart() {
         commands.close();
-        commands = new Commands();
+        commands = new ProcessRunner();
         outputs = new OutputUpdater(
                 new Renderer(rendering),
                 new OutputStore(stateDir, events::add, () -> now),
                 checks,
-                Map.of(Proxy.HAPROXY, haproxy, Proxy.TRAEFIK, this::reload, Proxy.OTHER, this::reload),
+                Map.of(ProxyKind.HAPROXY, haproxy, ProxyKind.TRAEFIK, this::reload, ProxyKind.OTHER, this::reload),
                 commands,
                 () -> judged.run(),
                 events::add,

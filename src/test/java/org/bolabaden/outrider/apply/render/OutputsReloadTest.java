@@ -14,7 +14,7 @@ import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -365,7 +365,7 @@ class OutputsReloadTest {
                 List.of(),
                 List.of("sh", "-c", "echo \"$OUTRIDER_OUTPUT\" >&2; exit 3"));
 
-        assertThat(new CommandReload(new Commands(), Duration.ofSeconds(5)).reload(template))
+        assertThat(new CommandReload(new ProcessRunner(), Duration.ofSeconds(5)).reload(template))
                 .isEqualTo(new Outcome.Failed("the reload command sh ended with 3: " + template.output()));
     }
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.apply.render.model.MaintenanceModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.model.TestModels;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,7 +146,7 @@ class OutputsRunawayTest {
         Template checked = node.template("a.cfg", OutputsFixture.SOURCE);
         node.template("b.txt", "never changes");
         node.apply();
-        node.checks.put(Proxy.HAPROXY, candidates -> {
+        node.checks.put(ProxyKind.HAPROXY, candidates -> {
             throw new IllegalStateException("crashed");
         });
         node.restart();

@@ -9,9 +9,9 @@ import org.bolabaden.outrider.apply.render.check.OutputCheck;
 import org.bolabaden.outrider.apply.render.engine.RenderLimits;
 import org.bolabaden.outrider.apply.render.engine.Renderer;
 import org.bolabaden.outrider.apply.render.store.OutputStore;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** The product's outputs by a simulated clock. */
 public final class SimulatedOutputs {
@@ -27,9 +27,9 @@ public final class SimulatedOutputs {
     /** Outputs whose memory is in that directory. */
     public static OutputUpdater of(
             Path memory,
-            Map<Proxy, OutputCheck> checks,
-            Map<Proxy, Reload> reloads,
-            Commands commands,
+            Map<ProxyKind, OutputCheck> checks,
+            Map<ProxyKind, Reload> reloads,
+            ProcessRunner commands,
             EventSink events,
             InstantSource clock) {
         return new OutputUpdater(

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.HttpVersion;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -34,8 +34,8 @@ import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PoolOptions;
-import org.bolabaden.outrider.plan.ServerHandling;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlans;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -50,7 +50,7 @@ public final class Renderings {
     private Predicate<Backend> held = backend -> false;
     private NodeSettings.Traefik traefik = NodeSettings.Traefik.DEFAULT;
     private Optional<ForeignConfiguration> around = Optional.empty();
-    private Forwarding forwarding = Forwarding.NONE;
+    private NodeForwardingConfig forwarding = NodeForwardingConfig.NONE;
 
     private Renderings(String node) {
         this.node = node;
@@ -92,8 +92,8 @@ public final class Renderings {
     /** This node's copy of that site is busy, and shares its visitors. They come back at that edge. */
     public Renderings sharing(String site, String edge) {
         URI url = URI.create(edge);
-        Forwarding.Target own = new Forwarding.Target(new NodeName(node), EdgeScheme.HTTPS, url, Endpoint.of(url));
-        forwarding = Forwarding.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
+        NodeForwardingConfig.Target own = new NodeForwardingConfig.Target(new NodeName(node), EdgeScheme.HTTPS, url, Endpoint.of(url));
+        forwarding = NodeForwardingConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }
 
@@ -216,7 +216,7 @@ public final class Renderings {
                 ServerPlan.Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                new ServerHandling(
+                new ServerApplyOptions(
                         !ready && held.test(backend) ? Order.RESERVE : Order.APPLY,
                         false,
                         passedOver.test(backend),

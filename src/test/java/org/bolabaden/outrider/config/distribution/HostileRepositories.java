@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
-import org.bolabaden.outrider.support.process.Commands.Result;
+import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** What a repository has in it, and what its server has git say. */
 public final class HostileRepositories {

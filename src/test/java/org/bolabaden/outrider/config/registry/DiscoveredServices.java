@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -35,10 +35,10 @@ public final class DiscoveredServices {
     private boolean http2;
     private boolean sticky;
     private boolean ownerOnly;
-    private RouteVariant.HopKind hopKind = RouteVariant.HopKind.HEADERS;
+    private EntryPointForwarding.HopKind hopKind = EntryPointForwarding.HopKind.HEADERS;
     private List<String> allowed = List.of();
-    private Copies copies = Copies.UNSAID;
-    private RouteGuard guard = RouteGuard.NONE;
+    private ReplicaMode copies = ReplicaMode.UNSAID;
+    private GuardMiddlewareKind guard = GuardMiddlewareKind.NONE;
     private Balance balance = Balance.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
@@ -97,7 +97,7 @@ public final class DiscoveredServices {
         return this;
     }
 
-    public DiscoveredServices guard(RouteGuard other) {
+    public DiscoveredServices guard(GuardMiddlewareKind other) {
         guard = other;
         return this;
     }
@@ -124,18 +124,18 @@ public final class DiscoveredServices {
     }
 
     public DiscoveredServices oneAtATime() {
-        copies = Copies.ONE_AT_A_TIME;
+        copies = ReplicaMode.ONE_AT_A_TIME;
         return this;
     }
 
-    public DiscoveredServices by(RouteVariant.HopKind other) {
+    public DiscoveredServices by(EntryPointForwarding.HopKind other) {
         hopKind = other;
         return this;
     }
 
-    private RouteVariant variant(EdgeScheme scheme, List<Backend> backends) {
+    private EntryPointForwarding variant(EdgeScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
-        ClientAddressNeeds terms = new ClientAddressNeeds(allowed, ownerOnly, false);
+        ClientIpRequirements terms = new ClientIpRequirements(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
         backends.stream()
                 .filter(backend -> !backend.local())
@@ -144,14 +144,14 @@ public final class DiscoveredServices {
                         scheme == EdgeScheme.HTTPS
                                 ? backend.url().orElseThrow()
                                 : URI.create("http://" + backend.address())));
-        return new RouteVariant(
+        return new EntryPointForwarding(
                 scheme,
                 priority,
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
                 List.of(),
                 Optional.empty(),
                 terms,
-                Optional.of(new RouteVariant.Guard(priority + 2, terms, List.of()))
+                Optional.of(new EntryPointForwarding.Guard(priority + 2, terms, List.of()))
                         .filter(_ -> here && terms.matter()),
                 edges,
                 hopKind);
@@ -171,7 +171,7 @@ public final class DiscoveredServices {
                                 name,
                                 host,
                                 Optional.of(path),
-                                new ClientAddressNeeds(allowed, ownerOnly, false),
+                                new ClientIpRequirements(allowed, ownerOnly, false),
                                 false,
                                 false,
                                 Optional.empty(),
@@ -183,7 +183,7 @@ public final class DiscoveredServices {
                         ca,
                         TestBackends.SCHEDULE))
                 .toList();
-        List<RouteVariant> variants = Stream.of(EdgeScheme.values())
+        List<EntryPointForwarding> variants = Stream.of(EdgeScheme.values())
                 .filter(scheme -> scheme == EdgeScheme.HTTPS ? secure : plain)
                 .map(scheme -> variant(scheme, backends))
                 .toList();

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixture;
@@ -85,7 +85,7 @@ class RequestRouterMatcherTest {
                 Optional.of(URI.create("http://10.8.0.1")),
                 new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
                 List.of(Offers.route(SHOP)
-                        .with(EdgeScheme.HTTP, new OfferedVariant(24, 24, "", HeaderHopRequirements.NONE))),
+                        .with(EdgeScheme.HTTP, new OfferedSchemeRouter(24, 24, "", HeaderHopRequirements.NONE))),
                 List.of(),
                 List.of(),
                 Optional.empty(),

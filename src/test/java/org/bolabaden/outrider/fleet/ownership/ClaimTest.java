@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,7 @@ class ClaimTest {
     private static final Claim OWNER = of(ALDER, "shop", 5).build();
 
     private static Claims listing(Claims claim, String... ranges) {
-        return claim.guard(new Claim.Guard(List.of(ranges), RouteGuard.NONE, true));
+        return claim.guard(new Claim.Guard(List.of(ranges), GuardMiddlewareKind.NONE, true));
     }
 
     /** Another application with the owner's rule. */
@@ -69,7 +69,7 @@ class ClaimTest {
                 Claim.Asker.router(Claim.Source.TRAEFIK, "other", "other"),
                 all,
                 Claim.Guard.NONE,
-                Copies.UNSAID,
+                ReplicaMode.UNSAID,
                 Claim.Sharing.SHARED,
                 Claims.at(9),
                 Optional.empty());
@@ -96,7 +96,7 @@ class ClaimTest {
         "OTHER, NONE, true",
         "NONE, NONE, true"
     })
-    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(RouteGuard one, RouteGuard other, boolean twins) {
+    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(GuardMiddlewareKind one, GuardMiddlewareKind other, boolean twins) {
         Claim first = of(ALDER, "shop", 5)
                 .guard(new Claim.Guard(List.of(), one, false))
                 .build();

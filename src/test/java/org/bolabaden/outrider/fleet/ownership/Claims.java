@@ -12,10 +12,10 @@ import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.Node;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -33,7 +33,7 @@ public final class Claims {
     private String path = "";
     private final Map<EdgeScheme, Integer> priorities = new EnumMap<>(Map.of(EdgeScheme.HTTPS, 30));
     private Claim.Guard guard = Claim.Guard.NONE;
-    private Copies copies = Copies.UNSAID;
+    private ReplicaMode copies = ReplicaMode.UNSAID;
     private Optional<Instant> gone = Optional.empty();
 
     private Claims(NodeName node, String application, int minute) {
@@ -63,7 +63,7 @@ public final class Claims {
                 new DiscoveredHostSettings(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
         DiscoveryRules rules =
                 new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
-        return new Registry("1", nodes, Map.of(), false, rules, Forwarding.NONE);
+        return new Registry("1", nodes, Map.of(), false, rules, NodeForwardingConfig.NONE);
     }
 
     Claims host(String other) {
@@ -99,10 +99,10 @@ public final class Claims {
     }
 
     Claims login() {
-        return guard(new Claim.Guard(List.of(), RouteGuard.LOGIN, false));
+        return guard(new Claim.Guard(List.of(), GuardMiddlewareKind.LOGIN, false));
     }
 
-    Claims copies(Copies other) {
+    Claims copies(ReplicaMode other) {
         copies = other;
         return this;
     }

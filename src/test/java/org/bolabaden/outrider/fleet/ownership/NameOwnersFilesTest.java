@@ -40,7 +40,7 @@ class NameOwnersFilesTest {
         Ownership ownership = owners.of(List.of(of(BIRCH, "shop", 1).build(), blog));
 
         assertThat(ownership.served()).containsExactly(List.of(blog));
-        assertThat(ownership.refused()).extracting(Refusal::kind).containsExactly(Refusal.Kind.WRITTEN);
+        assertThat(ownership.refused()).extracting(RejectedClaim::kind).containsExactly(RejectedClaim.Kind.WRITTEN);
     }
 
     @Test

@@ -15,8 +15,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.Copies;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
@@ -46,10 +46,10 @@ class NameOwnersPropertiesTest {
                 .path(path)
                 .guard(List.of(
                                 Claim.Guard.NONE,
-                                new Claim.Guard(List.of(), RouteGuard.LOGIN, false),
-                                new Claim.Guard(List.of("10.0.0.0/8"), RouteGuard.NONE, true))
+                                new Claim.Guard(List.of(), GuardMiddlewareKind.LOGIN, false),
+                                new Claim.Guard(List.of("10.0.0.0/8"), GuardMiddlewareKind.NONE, true))
                         .get(application))
-                .copies(Copies.values()[random.nextInt(3)]);
+                .copies(ReplicaMode.values()[random.nextInt(3)]);
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();
     }
 
@@ -83,7 +83,7 @@ class NameOwnersPropertiesTest {
 
         assertThat(Stream.concat(
                         serving(ownership).stream().filter(Claim::runs),
-                        ownership.refused().stream().map(Refusal::claim)))
+                        ownership.refused().stream().map(RejectedClaim::claim)))
                 .containsExactlyInAnyOrderElementsOf(
                         claims.stream().filter(Claim::runs).toList());
         assertThat(serving(ownership).stream().map(Claim::source).distinct()).hasSizeLessThan(2);

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,7 +88,7 @@ class EtcdPeerStoreTest {
         }
     }
 
-    private EtcdPeerStore carrier(List<URI> endpoints, Optional<Login> login, String node, Ears ears) {
+    private EtcdPeerStore carrier(List<URI> endpoints, Optional<LoginCredentials> login, String node, Ears ears) {
         return carrier(
                 new PeerStore.Etcd(endpoints, login, Optional.empty(), Optional.empty(), "/outrider/"), node, ears);
     }
@@ -169,9 +169,9 @@ class EtcdPeerStoreTest {
         Ears in = new Ears();
         Ears out = new Ears();
 
-        carrier(List.of(url), Optional.of(new Login(Optional.of("root"), right)), "node1", in)
+        carrier(List.of(url), Optional.of(new LoginCredentials(Optional.of("root"), right)), "node1", in)
                 .publish(Ears.view("node1", "a"));
-        carrier(List.of(url), Optional.of(new Login(Optional.of("root"), wrong)), "node2", out);
+        carrier(List.of(url), Optional.of(new LoginCredentials(Optional.of("root"), wrong)), "node2", out);
 
         await().atMost(SOON).until(() -> in.reaches() && !out.faults().isEmpty());
         assertThat(out.faults().getFirst()).contains("etcd at", "HTTP 4").doesNotContain("wr0ng");
@@ -250,7 +250,7 @@ class EtcdPeerStoreTest {
         carrier(
                 new PeerStore.Etcd(
                         List.of(url),
-                        Optional.of(new Login(
+                        Optional.of(new LoginCredentials(
                                 Optional.of("root"), Files.writeString(directory.resolve("right"), "s3cret"))),
                         Optional.of(pki.authority()),
                         Optional.of(new HealthCheckTlsSettings.Credentials(certificate, key)),

@@ -26,7 +26,7 @@ public final class HostileStores {
     }
 
     private static Reading word(String text) {
-        OwnStoredState word = OwnStoredState.of(text);
+        StoredNodeReport word = StoredNodeReport.of(text);
         Optional<NodeReport> view = PeerStoreClient.understood(new NodeName("node2"), word.text());
         return view.map(HostilePeers::told).orElse(Reading.of(false));
     }

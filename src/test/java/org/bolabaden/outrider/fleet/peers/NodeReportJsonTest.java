@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.DrainId;
@@ -60,8 +60,8 @@ class NodeReportJsonTest {
                 .running(new ServiceContainers(Map.of(
                         "wiki",
                         List.of(
-                                new CopyContainer("wiki-1", Optional.of("wiki:2")),
-                                new CopyContainer("wiki-2", Optional.empty())))))
+                                new ReplicaContainerInfo("wiki-1", Optional.of("wiki:2")),
+                                new ReplicaContainerInfo("wiki-2", Optional.empty())))))
                 .withEjected(Set.of("wiki"))
                 .withReceivers(List.of(new ReceiverReport(
                         "phone",
@@ -137,6 +137,6 @@ class NodeReportJsonTest {
                 """));
 
         assertThat(view.runs().byService().get("wiki"))
-                .containsExactly(new CopyContainer("wiki-1", Optional.of("0123456789ab")));
+                .containsExactly(new ReplicaContainerInfo("wiki-1", Optional.of("0123456789ab")));
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.health.sentinel.RedisProcess;
 import org.bolabaden.outrider.health.sentinel.RedisSecurity;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class RedisPeerStoreTest {
         return new PeerStore.Redis(
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new Login(Optional.of("outrider"), file)),
+                Optional.of(new LoginCredentials(Optional.of("outrider"), file)),
                 ca,
                 Optional.empty(),
                 ca.isPresent(),

@@ -9,6 +9,6 @@ class StoredMembersTest {
     @Test
     void theMembersAndRemovalsOfTheReleasesAreWrittenBackUnchanged(@TempDir Path scratch) throws Exception {
         StoredFiles.assertReleasedAreWrittenBack(
-                "members.json", scratch, (from, to) -> new RosterFile(to).write(new RosterFile(from).read()));
+                "members.json", scratch, (from, to) -> new MemberListFile(to).write(new MemberListFile(from).read()));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
@@ -54,6 +54,6 @@ class BindablePortsTest {
     }
 
     private Set<Integer> free(BindablePorts known, boolean rendered) {
-        return known.free(Set.of(port), Set.of(), new TcpAddresses(List.of("127.0.0.1")), _ -> rendered);
+        return known.free(Set.of(port), Set.of(), new TcpBindAddresses(List.of("127.0.0.1")), _ -> rendered);
     }
 }

@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.HolderReportJson;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -45,7 +45,7 @@ final class DecidingNode {
     private final NodeName name;
     private final Path directory;
     private Configuration files;
-    private final Map<NodeName, OwnReport> heard = new HashMap<>();
+    private final Map<NodeName, LocalRoutingReport> heard = new HashMap<>();
     private Map<NodeName, Instant> dead = Map.of();
     private Optional<NodeContainers> docker = Optional.empty();
     private Optional<TraefikPollResult> traefik = Optional.empty();
@@ -82,7 +82,7 @@ final class DecidingNode {
         this.memory = RoutingCarryOver.of(SavedRouting.NONE, files, HopSecret.random(), now);
     }
 
-    DecidingNode restarted(Routing last, Instant now) {
+    DecidingNode restarted(RoutingDecision last, Instant now) {
         return restarted(last.discovered().orElseThrow().saved(), now);
     }
 
@@ -127,12 +127,12 @@ final class DecidingNode {
     }
 
     /** Takes the other node's report, whose ages have gone through their JSON. */
-    DecidingNode hears(OwnReport report) {
+    DecidingNode hears(LocalRoutingReport report) {
         ObjectNode ages = JsonNodeFactory.instance.objectNode();
         ClaimAgeReportJson.write(report.ages(), ages);
         heard.put(
                 name.equals(Offers.HERE) ? Offers.OTHER : Offers.HERE,
-                new OwnReport(
+                new LocalRoutingReport(
                         report.offers(),
                         report.containers(),
                         ClaimAgeReportJson.read(ages),
@@ -152,30 +152,30 @@ final class DecidingNode {
         return this;
     }
 
-    Routing decides(Instant now) {
-        FleetFacts facts = new FleetFacts(
+    RoutingDecision decides(Instant now) {
+        FleetRoutingInput facts = new FleetRoutingInput(
                 files,
-                new FleetFacts.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
+                new FleetRoutingInput.OwnNode(traefik, docker, Set.of(5432), "", true, OptionalInt.empty()),
                 new LatestPeerReports(
-                                part(OwnReport::offers),
-                                part(OwnReport::containers),
-                                part(OwnReport::ages),
-                                part(OwnReport::gone),
+                                part(LocalRoutingReport::offers),
+                                part(LocalRoutingReport::containers),
+                                part(LocalRoutingReport::ages),
+                                part(LocalRoutingReport::gone),
                                 dead.keySet())
                         .with(new PeerHolderReports(
                                 part(told -> Optional.of(told.holders()).filter(_ -> !besideEarlierRelease)),
                                 dead.isEmpty() ? Set.copyOf(heard.keySet()) : Set.of(),
                                 Set.of())),
-                new FleetFacts.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, dead),
+                new FleetRoutingInput.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, dead),
                 PassthroughFacts.NONE,
                 Drains.NONE,
                 now);
-        Routing decided = FleetRouting.decide(facts, memory);
+        RoutingDecision decided = FleetRouting.decide(facts, memory);
         memory = decided.memory();
         return decided;
     }
 
-    private <T> Map<NodeName, T> part(Function<OwnReport, T> of) {
+    private <T> Map<NodeName, T> part(Function<LocalRoutingReport, T> of) {
         return heard.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, node -> of.apply(node.getValue())));
     }

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.gone.GoneFile;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.routing.names.WantedName;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RestoredNames;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
@@ -111,7 +111,7 @@ class GoneNamesTest {
         final DecidingNode node;
         final List<Event> events = new ArrayList<>();
         List<Listed> containers = List.of();
-        Routing last;
+        RoutingDecision last;
         boolean up = true;
 
         Host(NodeName name) throws Exception {
@@ -151,9 +151,9 @@ class GoneNamesTest {
 
         void restart() throws Exception {
             Path state = Files.createTempDirectory(directory, "state");
-            GoneLedger saved = last.discovered().orElseThrow().saved().gone();
-            GoneFile.write(state, saved);
-            assertThat(GoneFile.read(state)).isEqualTo(saved);
+            GoneNameLedger saved = last.discovered().orElseThrow().saved().gone();
+            GoneNamesFile.write(state, saved);
+            assertThat(GoneNamesFile.read(state)).isEqualTo(saved);
             last = node.restarted(last, now).unread().decides(now);
         }
 
@@ -175,7 +175,7 @@ class GoneNamesTest {
 
         List<String> askers() {
             return last.planned().names().rows().stream()
-                    .map(WantedName::description)
+                    .map(RequestedName::description)
                     .distinct()
                     .toList();
         }
@@ -395,7 +395,7 @@ class GoneNamesTest {
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
         OfferedRoute stopped = Offers.route("shop.example.org").gone(now);
-        other.node.hears(new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE));
+        other.node.hears(new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 
@@ -419,7 +419,7 @@ class GoneNamesTest {
         Plan ofProxies = new Plan(1, planned.services(), planned.forwarding(), other.last.planned());
 
         assertThat(ofProxies.services()).containsOnlyKeys(new ServiceName("blog.example.org"));
-        assertThat(WantedServices.of(ofProxies).services()).containsOnlyKeys(new ServiceName("shop.example.org"));
+        assertThat(DesiredServicesView.of(ofProxies).services()).containsOnlyKeys(new ServiceName("shop.example.org"));
     }
 
     @Test

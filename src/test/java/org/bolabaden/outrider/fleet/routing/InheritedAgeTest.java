@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -40,10 +40,10 @@ class InheritedAgeTest {
                 Offers.route("shop.example.org", RULE, "open@docker", 8080, NOW.plusSeconds(60), RULE.length());
         DecidingNode node1 = new DecidingNode(HERE, directory, NOW);
         node1.reads(guarded("shop")).decides(NOW);
-        node1.hears(new OwnReport(Optional.of(Offers.at("10.8.0.2", rival)), List.of(), ClaimAgeReport.NONE));
+        node1.hears(new LocalRoutingReport(Optional.of(Offers.at("10.8.0.2", rival)), List.of(), ClaimAgeReport.NONE));
 
         for (int minute = 2; minute < 20; minute++) {
-            Routing decided = node1.reads(guarded("store")).decides(NOW.plusSeconds(60L * minute));
+            RoutingDecision decided = node1.reads(guarded("store")).decides(NOW.plusSeconds(60L * minute));
 
             assertThat(decided.running().registry().backends())
                     .as("after %d minutes", minute)

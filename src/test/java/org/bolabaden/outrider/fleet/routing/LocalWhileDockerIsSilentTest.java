@@ -29,7 +29,7 @@ class LocalWhileDockerIsSilentTest {
     void theContainerStaysAtHomeUntilDockerSaysOtherwise(boolean savedByAnEarlierRelease, @TempDir Path directory)
             throws Exception {
         DecidingNode node = new DecidingNode(Offers.HERE, directory, Offers.NOW);
-        Routing first = node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
+        RoutingDecision first = node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
         new RoutingFiles(directory, _ -> {})
                 .save(first.discovered().orElseThrow().saved());
         if (savedByAnEarlierRelease) {
@@ -46,7 +46,7 @@ class LocalWhileDockerIsSilentTest {
         assertThat(shared(node.lists(PRINTER.formatted(true)).decides(later))).contains("printer.example.org");
     }
 
-    private static Stream<String> shared(Routing decided) {
+    private static Stream<String> shared(RoutingDecision decided) {
         return decided.report().offers().orElseThrow().routes().stream()
                 .map(one -> one.host().text());
     }

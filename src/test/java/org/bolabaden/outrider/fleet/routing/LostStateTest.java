@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ class LostStateTest {
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
     private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
     private static final ClaimAgeReport JUST_BEGUN = new ClaimAgeReport(Optional.of(NOW), List.of());
-    private static final OwnReport NOTHING_YET = new OwnReport(Optional.empty(), List.of(), JUST_BEGUN);
+    private static final LocalRoutingReport NOTHING_YET = new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 
     private static final PublishedService SITE =
             new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
@@ -46,14 +46,14 @@ class LostStateTest {
                 .runs(SITE);
     }
 
-    private static OwnReport ledger(Instant since, ClaimAgeReport ages) {
-        return new OwnReport(
+    private static LocalRoutingReport ledger(Instant since, ClaimAgeReport ages) {
+        return new LocalRoutingReport(
                 Optional.of(Offers.at("10.8.0.1", Offers.inTurn(Offers.route("ledger.example.org"), since))),
                 List.of(),
                 ages);
     }
 
-    private static Optional<Instant> ledgerSince(Routing decided) {
+    private static Optional<Instant> ledgerSince(RoutingDecision decided) {
         return Optional.ofNullable(
                         decided.discovered().orElseThrow().saved().routes().get(HERE))
                 .map(offers -> offers.routes().getFirst().since());
@@ -116,7 +116,7 @@ class LostStateTest {
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
         OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
-        OwnReport node1 = new OwnReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
+        LocalRoutingReport node1 = new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
                 .extracting(ClaimAge::since)
@@ -129,9 +129,9 @@ class LostStateTest {
         ClaimAgeReport told = new ClaimAgeReport(
                 Optional.empty(), List.of(new ClaimAge(HERE, db("shop", NOW).key(), YESTERDAY)));
 
-        Routing decided = node1.restarted(node1.decides(NOW), NOW)
+        RoutingDecision decided = node1.restarted(node1.decides(NOW), NOW)
                 .besideEarlierRelease()
-                .hears(new OwnReport(Optional.empty(), List.of(), told))
+                .hears(new LocalRoutingReport(Optional.empty(), List.of(), told))
                 .decides(NOW);
 
         assertThat(decided.report().containers()).containsExactly(db("shop", NOW));
@@ -144,7 +144,7 @@ class LostStateTest {
                 new DecidingNode(HERE, directory, NOW).besideEarlierRelease().runs(SITE);
 
         assertThat(node1.decides(NOW).report().ages()).isEqualTo(JUST_BEGUN);
-        assertThat(node1.hears(new OwnReport(Optional.empty(), List.of(), told))
+        assertThat(node1.hears(new LocalRoutingReport(Optional.empty(), List.of(), told))
                         .decides(NOW)
                         .report()
                         .containers())
@@ -153,7 +153,7 @@ class LostStateTest {
 
     @Test
     void noAgeIsToldForAPort() {
-        OwnReport node1 = new OwnReport(Optional.empty(), List.of(db("shop", YESTERDAY)), ClaimAgeReport.NONE);
+        LocalRoutingReport node1 = new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)), ClaimAgeReport.NONE);
 
         assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
@@ -57,7 +57,7 @@ class RanksTest {
         Duration behind = Duration.ZERO;
         boolean runs;
         boolean up = true;
-        Routing last;
+        RoutingDecision last;
 
         Host(NodeName name, Label label) throws Exception {
             this.name = name;
@@ -225,7 +225,7 @@ class RanksTest {
 
         assertThat(holder.last.report().offers().orElseThrow().routes()).isEmpty();
         assertThat(holder.last.report().holders().ranks())
-                .filteredOn(Rank::ended)
+                .filteredOn(ClaimRank::ended)
                 .extracting(rank -> rank.claim().node())
                 .containsExactly(OTHER);
     }

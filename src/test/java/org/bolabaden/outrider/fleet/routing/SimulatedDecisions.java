@@ -10,11 +10,11 @@ import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.RoutingFiles;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.support.cause.Cause;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 
@@ -38,27 +38,27 @@ public final class SimulatedDecisions {
     }
 
     /** Returns the routes that have won their hosts, and the claims that have lost. */
-    public static SharedServices shared(Routing decided) {
+    public static SharedServices shared(RoutingDecision decided) {
         return decided.discovered().orElseThrow().state().shared();
     }
 
     /** Returns the causes that the decision adds to the verdict. */
-    public static List<Cause> findings(Routing decided, Instant now) {
+    public static List<Cause> findings(RoutingDecision decided, Instant now) {
         return decided.discovered().orElseThrow().causes(now);
     }
 
     /** Returns what the node holds against the labels of its own containers. */
-    public static List<NameFault> labelFaults(Routing decided) {
+    public static List<HostNameFault> labelFaults(RoutingDecision decided) {
         return decided.discovered().orElseThrow().labelFaults();
     }
 
     /** Returns what a node has before its first decision. */
-    public static Routing undecided(Configuration files, RoutingCarryOver memory) {
-        return new Routing(files, PlannedRouting.NONE, OwnReport.NONE, Optional.empty(), memory);
+    public static RoutingDecision undecided(Configuration files, RoutingCarryOver memory) {
+        return new RoutingDecision(files, PlannedRouting.NONE, LocalRoutingReport.NONE, Optional.empty(), memory);
     }
 
     /** Returns the events for what has changed between two decisions. */
-    public static List<Event> events(Routing before, Routing after) {
+    public static List<Event> events(RoutingDecision before, RoutingDecision after) {
         return after.discovered()
                 .orElseThrow()
                 .events(before.discovered(), before.memory())

@@ -51,7 +51,7 @@ class ApiRouterTest {
             """;
     private static final String LOGIN = GUARDS.formatted("basicAuth: {users: ['me:$apr1$x$y']}");
 
-    private ApiThroughRouter own = new ApiThroughRouter(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
+    private RoutedApiClient own = new RoutedApiClient(StartedFiles.WRITER, Duration.ofHours(1), Duration.ZERO);
 
     private static TraefikProcess.Builder traefik() {
         return TraefikProcess.traefik().entryPoint("websecure").oftenChanged();
@@ -78,7 +78,7 @@ class ApiRouterTest {
                 directory.resolve("outrider.yaml"),
                 NodeSettings.Traefik.DEFAULT,
                 candidates,
-                status -> EntryPointRefusal.explain(status, TraefikConfig.EMPTY, files(directory)));
+                status -> ApiRouterRefusalAdvice.explain(status, TraefikConfig.EMPTY, files(directory)));
     }
 
     private TraefikApi awaitApi(TraefikProcess traefik, String... entryPoints) {
@@ -215,7 +215,7 @@ class ApiRouterTest {
 
     @Test
     void anEntryPointThatIsNotAmongTheDefaultOnesIsFoundByItsUsualName() throws IOException {
-        own = new ApiThroughRouter(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
+        own = new RoutedApiClient(StartedFiles.WRITER, Duration.ofSeconds(3), Duration.ZERO);
         try (TraefikProcess traefik =
                 traefik().options("web", "asDefault: true").start()) {
             assertThat(awaitApi(traefik, "websecure").version()).isPresent();
@@ -253,7 +253,7 @@ class ApiRouterTest {
 
     @Test
     void whileTraefikIsAbsentNoFileIsMade(@TempDir Path directory) throws IOException {
-        own = new ApiThroughRouter(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
+        own = new RoutedApiClient(StartedFiles.WRITER, Duration.ZERO, Duration.ZERO);
         ApiAddresses nowhere = candidates(FreePorts.next());
 
         Path file = directory.resolve(ApiRouterFile.NAME);

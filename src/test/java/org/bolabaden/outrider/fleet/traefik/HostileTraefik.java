@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.traefik.ForeignRouters;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigurationCheck;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -89,7 +89,7 @@ public final class HostileTraefik {
     }
 
     private static Reading planned(TraefikConfig config) {
-        config.http().services().values().forEach(Element::unknownKeys);
+        config.http().services().values().forEach(ConfigElement::unknownKeys);
         return Reading.of(
                 !ForeignRouters.of(config, NodeSettings.Traefik.DEFAULT).isEmpty()
                         && config.unreadableFiles().isEmpty());

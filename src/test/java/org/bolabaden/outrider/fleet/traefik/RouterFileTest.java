@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.proxyfiles.StartedFiles;
 import org.bolabaden.outrider.apply.traefik.check.DynamicConfigFile;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +46,7 @@ class RouterFileTest {
     void noElementHasANameThatALabelCouldHave() {
         assertThatIllegalArgumentException().isThrownBy(() -> OwnRouter.http("a", RULE, 1, "noop@internal"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RouterFileText("").define(Kind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
+                .isThrownBy(() -> new RouterFileText("").define(ConfigElementKind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
     }
 
     @Test

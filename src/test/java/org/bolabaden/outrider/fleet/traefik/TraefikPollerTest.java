@@ -22,9 +22,9 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.advice.ConfigurationWarnings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.support.observe.Event;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class TraefikPollerTest {
                     RouterWriter.NONE,
                     planner::take,
                     (config, version, edge, now, challenge) -> discovered.add(config),
-                    new EdgeBudget(System::nanoTime),
+                    new EdgeProbeBudget(System::nanoTime),
                     event -> {})) {
                 poller.start();
 
@@ -98,7 +98,7 @@ class TraefikPollerTest {
         }
     }
 
-    private static Stream<Element> elements(TraefikConfig config) {
+    private static Stream<ConfigElement> elements(TraefikConfig config) {
         return Stream.of(
                         config.entryPoints(),
                         config.http().routers(),

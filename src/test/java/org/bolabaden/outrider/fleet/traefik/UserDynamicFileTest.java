@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.discovery.own.UnloadedFiles;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +30,7 @@ class UserDynamicFileTest {
                 """.formatted(name);
     }
 
-    private static List<NameFault> faults(String text) {
+    private static List<HostNameFault> faults(String text) {
         UserDynamicFile file =
                 UserDynamicFile.of(Path.of("/dynamic/site.yaml"), text, FileAdapter.read("site.yaml", text));
         return new UnloadedFiles(new NodeName("node1"), List.of(file), RUNNING).all();

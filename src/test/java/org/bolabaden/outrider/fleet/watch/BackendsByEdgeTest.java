@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class BackendsByEdgeTest {
     private static final CheckStreak PASSED = CheckStreak.NONE.after(result(Optional.empty()));
 
-    private final EdgeBudget budget = new EdgeBudget(() -> 0);
+    private final EdgeProbeBudget budget = new EdgeProbeBudget(() -> 0);
 
     private static ProbeResult result(Optional<FailureReason> failure) {
         return new ProbeResult(Instant.EPOCH, new ProbeResult.Timings(0, 0, 0, 0, 0), failure, Optional.empty(), 0);

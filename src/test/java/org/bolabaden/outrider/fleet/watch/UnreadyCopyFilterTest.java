@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.fleet.docker.ContainerChange;
-import org.bolabaden.outrider.fleet.docker.ContainerChange.Kind;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -37,7 +37,7 @@ class UnreadyCopyFilterTest {
     private final Set<ServiceName> inTurns = new HashSet<>();
     private final Map<Endpoint, CheckStreak> ports = new HashMap<>();
     private final UnreadyCopyFilter gate = new UnreadyCopyFilter(up::contains, _ -> ports);
-    private List<ContainerChange> changes = List.of();
+    private List<ContainerInTransition> changes = List.of();
     private Instant now = Instant.EPOCH;
 
     @BeforeEach
@@ -60,7 +60,7 @@ class UnreadyCopyFilterTest {
 
     private void docker(Kind kind, Endpoint at) {
         changes = List.of(
-                new ContainerChange(kind, now, Set.of("shop@docker shop.example.org"), Set.of(), Set.of(at.host())));
+                new ContainerInTransition(kind, now, Set.of("shop@docker shop.example.org"), Set.of(), Set.of(at.host())));
         follow();
     }
 
@@ -121,7 +121,7 @@ class UnreadyCopyFilterTest {
         now = now.plusSeconds(61);
         port(NEW, false);
 
-        assertThat(gate.condition(HERE.id())).contains(CopyCondition.REPLICA_FAILS);
+        assertThat(gate.condition(HERE.id())).contains(CopyUnreadyReason.REPLICA_FAILS);
     }
 
     @Test
@@ -152,7 +152,7 @@ class UnreadyCopyFilterTest {
         docker(Kind.STOPPING, OLD);
         gate.heard(Map.of(THERE.node(), gate.entries()), now);
 
-        assertThat(gate.condition(THERE.id())).contains(CopyCondition.STOPPING);
+        assertThat(gate.condition(THERE.id())).contains(CopyUnreadyReason.STOPPING);
         assertThat(gate.closed(HERE.id())).isEmpty();
         assertThat(gate.closed(THERE.id())).isEmpty();
     }

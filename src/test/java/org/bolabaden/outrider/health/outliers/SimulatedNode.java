@@ -11,11 +11,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.PoolShares;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.WeightShare;
@@ -47,8 +47,8 @@ final class SimulatedNode {
         this.number = number;
         this.byProxy = byProxy;
         DiscoveredServices shop = DiscoveredServices.of(SHOP)
-                .by(byProxy ? RouteVariant.HopKind.PROXY : RouteVariant.HopKind.HEADERS)
-                .guard(asked ? RouteGuard.NONE : RouteGuard.LOGIN);
+                .by(byProxy ? EntryPointForwarding.HopKind.PROXY : EntryPointForwarding.HopKind.HEADERS)
+                .guard(asked ? GuardMiddlewareKind.NONE : GuardMiddlewareKind.LOGIN);
         for (int node = 0; node < nodes; node++) {
             String edge = "https://10.8.0." + (node + 1);
             shop = node == number ? shop.here("node" + node, edge) : shop.at("node" + node, edge);
@@ -140,7 +140,7 @@ final class SimulatedNode {
         }
         pool.step(
                 new WeightedPool.Facts(
-                        twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp, Balancing.BY_REGISTRY),
+                        twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp, PoolBalancingConfig.BY_REGISTRY),
                 now);
         if (pool.wantsRace() && race.isEmpty()) {
             double twin = IntStream.range(0, open.length)

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.verdicts.HealthTracker;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
@@ -24,7 +24,7 @@ public record SimulatedOutliers(OutlierStage stage) {
                 new OutlierStage.Inputs(
                         plan,
                         health,
-                        _ -> Balancing.BY_REGISTRY,
+                        _ -> PoolBalancingConfig.BY_REGISTRY,
                         () -> Optional.of(counts.get()),
                         Optional::empty,
                         () -> {},

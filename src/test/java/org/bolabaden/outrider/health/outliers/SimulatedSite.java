@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.health.weights.WeightController;
 import org.bolabaden.outrider.health.weights.WeightShare;
 
@@ -77,7 +77,7 @@ final class SimulatedSite {
                         true,
                         false,
                         false,
-                        Balancing.BY_REGISTRY),
+                        PoolBalancingConfig.BY_REGISTRY),
                 now);
         everEjected.addAll(report().ejected().keySet());
         if (watch.wantsFrontPages()) {

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.support.process.FreePorts;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,8 @@ class FailoverRiskReporterTest {
     @Test
     void wrongSettingsOfReplicasAndSentinelsAreCausesUntilTheyAreMended() throws Exception {
         RedisSecurity security = RedisSecurity.redisPassword(PASSWORD);
-        Optional<Login> login =
-                Optional.of(new Login(Optional.empty(), Files.writeString(directory.resolve("password"), PASSWORD)));
+        Optional<LoginCredentials> login =
+                Optional.of(new LoginCredentials(Optional.empty(), Files.writeString(directory.resolve("password"), PASSWORD)));
         try (RedisFleet fleet = RedisFleet.in(directory).security(security).start();
                 FollowingStage following = FollowingStage.of(
                         directory,

@@ -23,13 +23,13 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelConnector;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
@@ -46,7 +46,7 @@ final class FollowingStage implements AutoCloseable {
     private final List<Told> told = new CopyOnWriteArrayList<>();
     private final PrimaryStage stage;
 
-    private FollowingStage(Path state, Consumer<Map<ServiceName, Primary>> watcher, List<WatchedService> watches) {
+    private FollowingStage(Path state, Consumer<Map<ServiceName, Primary>> watcher, List<SinglePrimaryService> watches) {
         stage = new PrimaryStage(
                 connector,
                 state,
@@ -62,7 +62,7 @@ final class FollowingStage implements AutoCloseable {
 
             @Override
             public void onNext(Message<?> message) {
-                stage.heard((ServiceUpdate) message.getPayload());
+                stage.heard((PrimarySignalMessage) message.getPayload());
             }
 
             @Override
@@ -81,12 +81,12 @@ final class FollowingStage implements AutoCloseable {
         watcher.accept(stage.primaries());
     }
 
-    static FollowingStage of(Path state, WatchedService... watches) {
+    static FollowingStage of(Path state, SinglePrimaryService... watches) {
         return watched(state, inForce -> {}, watches);
     }
 
     /** The watcher is told all that comes into force, one after the other. */
-    static FollowingStage watched(Path state, Consumer<Map<ServiceName, Primary>> watcher, WatchedService... watches) {
+    static FollowingStage watched(Path state, Consumer<Map<ServiceName, Primary>> watcher, SinglePrimaryService... watches) {
         return new FollowingStage(state, watcher, List.of(watches));
     }
 
@@ -95,16 +95,16 @@ final class FollowingStage implements AutoCloseable {
         return of(state, watch(fleet, fleet.sentinels()));
     }
 
-    static WatchedService watch(RedisFleet fleet, List<SentinelProcess> sentinels) {
+    static SinglePrimaryService watch(RedisFleet fleet, List<SentinelProcess> sentinels) {
         return watch(fleet, fleet.redis(), sentinels, Optional.empty(), Optional.empty(), HealthCheckTlsSettings.OFF);
     }
 
-    static WatchedService watch(
+    static SinglePrimaryService watch(
             RedisFleet fleet,
             List<RedisProcess> listed,
             List<SentinelProcess> sentinels,
-            Optional<Login> redis,
-            Optional<Login> login,
+            Optional<LoginCredentials> redis,
+            Optional<LoginCredentials> login,
             HealthCheckTlsSettings tls) {
         SentinelSettings settings = new SentinelSettings(
                 fleet.master(),
@@ -114,7 +114,7 @@ final class FollowingStage implements AutoCloseable {
                 tls,
                 tls,
                 Optional.empty());
-        return new WatchedService(SERVICE, new PrimarySource.Sentinels(settings), listed(listed));
+        return new SinglePrimaryService(SERVICE, new PrimarySource.Sentinels(settings), listed(listed));
     }
 
     static Map<Endpoint, BackendId> listed(List<RedisProcess> servers) {
@@ -131,12 +131,12 @@ final class FollowingStage implements AutoCloseable {
         return new Endpoint("127.0.0.1", port);
     }
 
-    static Optional<Login> login(Path directory, String name, Optional<RedisSecurity.Login> login) throws Exception {
+    static Optional<LoginCredentials> login(Path directory, String name, Optional<RedisSecurity.Login> login) throws Exception {
         Path file = directory.resolve(name);
         if (login.isPresent()) {
             Files.writeString(file, login.get().password() + "\n");
         }
-        return login.map(one -> new Login(one.user(), file));
+        return login.map(one -> new LoginCredentials(one.user(), file));
     }
 
     PrimaryStage stage() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.observe.ScrapedMeters;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +126,7 @@ class PrimaryStageTest {
             fleet.sentinels().forEach(SentinelProcess::kill);
             RedisProcess old = fleet.redis().get(0);
             RedisProcess next = fleet.redis().get(1);
-            WatchedService byRole = new WatchedService(
+            SinglePrimaryService byRole = new SinglePrimaryService(
                     FollowingStage.SERVICE,
                     new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF),
                     FollowingStage.listed(fleet.redis()));

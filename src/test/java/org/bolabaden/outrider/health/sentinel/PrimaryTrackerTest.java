@@ -22,8 +22,8 @@ import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
@@ -53,8 +53,8 @@ class PrimaryTrackerTest {
         return new SentinelId("%040x".formatted(number));
     }
 
-    private static WatchedService following(String master) {
-        return new WatchedService(
+    private static SinglePrimaryService following(String master) {
+        return new SinglePrimaryService(
                 SERVICE,
                 new PrimarySource.Sentinels(new SentinelSettings(
                         master,
@@ -67,12 +67,12 @@ class PrimaryTrackerTest {
                 LISTED);
     }
 
-    private void follow(WatchedService... watches) {
+    private void follow(SinglePrimaryService... watches) {
         board.follow(List.of(watches), now);
     }
 
     private void signal(SentinelUpdate signal) {
-        board.accept(new ServiceUpdate(SERVICE, signal)).ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
+        board.accept(new PrimarySignalMessage(SERVICE, signal)).ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
     }
 
     private void names(int sentinel, Endpoint primary, int epoch) {
@@ -125,7 +125,7 @@ class PrimaryTrackerTest {
 
     @Test
     void aServiceWhosePrimaryIsNamedByHandOffersItAlways() {
-        follow(new WatchedService(SERVICE, new PrimarySource.Named(id(B)), LISTED));
+        follow(new SinglePrimaryService(SERVICE, new PrimarySource.Named(id(B)), LISTED));
 
         assertThat(primary().offered()).contains(id(B));
         assertThat(board.snapshot().memory()).isEqualTo(PrimaryStateFile.NONE);
@@ -268,13 +268,13 @@ class PrimaryTrackerTest {
         assertThat(warnings.look(board.snapshot(), unset, now)).isEmpty();
     }
 
-    private static WatchedService byRole() {
-        return new WatchedService(
+    private static SinglePrimaryService byRole() {
+        return new SinglePrimaryService(
                 SERVICE, new PrimarySource.ByRole(Optional.empty(), HealthCheckTlsSettings.OFF), LISTED);
     }
 
-    private static WatchedService byHand(Endpoint backend) {
-        return new WatchedService(SERVICE, new PrimarySource.Named(id(backend)), LISTED);
+    private static SinglePrimaryService byHand(Endpoint backend) {
+        return new SinglePrimaryService(SERVICE, new PrimarySource.Named(id(backend)), LISTED);
     }
 
     private void oneMaster() {
@@ -339,7 +339,7 @@ class PrimaryTrackerTest {
     }
 
     private boolean matters(SentinelUpdate signal) {
-        return board.accept(new ServiceUpdate(SERVICE, signal)).orElseThrow().matters();
+        return board.accept(new PrimarySignalMessage(SERVICE, signal)).orElseThrow().matters();
     }
 
     @Test
@@ -386,7 +386,7 @@ class PrimaryTrackerTest {
 
     @Test
     void whatIsNotFollowedIsNotTold() {
-        assertThat(board.accept(new ServiceUpdate(SERVICE, new SentinelUpdate.Ticked(now))))
+        assertThat(board.accept(new PrimarySignalMessage(SERVICE, new SentinelUpdate.Ticked(now))))
                 .isEmpty();
     }
 }

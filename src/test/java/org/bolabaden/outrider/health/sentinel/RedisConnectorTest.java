@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnection;
 import org.bolabaden.outrider.support.redis.RedisConnector;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +82,7 @@ class RedisConnectorTest {
         }
     }
 
-    private static ConnectionTarget place(String host, int port, Optional<Login> login) {
+    private static ConnectionTarget place(String host, int port, Optional<LoginCredentials> login) {
         return new ConnectionTarget(new Endpoint(host, port), login, HealthCheckTlsSettings.OFF, LoginUse.WHERE_TAKEN);
     }
 
@@ -97,7 +97,7 @@ class RedisConnectorTest {
     @Test
     void twoHundredRefusedPasswordsLeaveNoDescriptors() throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "wrong-secret\n");
-        Optional<Login> wrong = Optional.of(new Login(Optional.empty(), password));
+        Optional<LoginCredentials> wrong = Optional.of(new LoginCredentials(Optional.empty(), password));
         try (RedisProcess redis =
                 RedisProcess.start(directory, RedisSecurity.passwords("right", "right"), Optional.empty(), List.of())) {
             ConnectionTarget place = place("127.0.0.1", redis.port(), wrong);
@@ -119,7 +119,7 @@ class RedisConnectorTest {
         Path password = Files.writeString(directory.resolve("password"), "of-redis-alone\n");
         try (RedisProcess redis = RedisProcess.start(directory, RedisSecurity.none(), Optional.empty(), List.of())) {
             for (Optional<String> user : List.of(Optional.<String>empty(), Optional.of("app"))) {
-                ConnectionTarget place = place("127.0.0.1", redis.port(), Optional.of(new Login(user, password)));
+                ConnectionTarget place = place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(user, password)));
 
                 RedisConnection link = dial(place);
 
@@ -138,7 +138,7 @@ class RedisConnectorTest {
             ask(admin, "ACL", "SETUSER", "default", "-@all");
 
             RedisConnection link =
-                    dial(place("127.0.0.1", redis.port(), Optional.of(new Login(Optional.of("app"), password))));
+                    dial(place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(Optional.of("app"), password))));
 
             assertThat(ask(link, "ACL", "WHOAMI")).isEqualTo("app");
         }
@@ -178,7 +178,7 @@ class RedisConnectorTest {
     void whatIsWrongIsSaidInWords() {
         assertThat(why(place("nowhere", 6_379, Optional.empty()))).isEqualTo("its name is not found");
         assertThat(why(place("127.0.0.1", FreePorts.next(), Optional.empty()))).isEqualTo("connection refused");
-        assertThat(why(place("127.0.0.1", 6_379, Optional.of(new Login(Optional.empty(), directory.resolve("none"))))))
+        assertThat(why(place("127.0.0.1", 6_379, Optional.of(new LoginCredentials(Optional.empty(), directory.resolve("none"))))))
                 // A directory of the test's name might be a secret, as far as anybody can tell.
                 .endsWith("/none: no such file");
     }

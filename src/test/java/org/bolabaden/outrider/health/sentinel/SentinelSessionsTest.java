@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,7 +129,7 @@ class SentinelSessionsTest {
                 true, Optional.of(directory.resolve("ca.pem")), Optional.empty(), Optional.empty());
     }
 
-    private org.bolabaden.outrider.health.sentinel.decision.WatchedService watch(
+    private org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService watch(
             RedisFleet fleet, RedisSecurity redis, RedisSecurity sentinels, HealthCheckTlsSettings tls)
             throws Exception {
         return FollowingStage.watch(
@@ -172,8 +172,8 @@ class SentinelSessionsTest {
         }
     }
 
-    private static org.bolabaden.outrider.health.sentinel.decision.WatchedService through(
-            RedisFleet fleet, SentinelRelay relay, Optional<Login> login) {
+    private static org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService through(
+            RedisFleet fleet, SentinelRelay relay, Optional<LoginCredentials> login) {
         SentinelSettings settings = new SentinelSettings(
                 fleet.master(),
                 List.of(relay.place()),
@@ -182,7 +182,7 @@ class SentinelSessionsTest {
                 HealthCheckTlsSettings.OFF,
                 HealthCheckTlsSettings.OFF,
                 Optional.empty());
-        return new org.bolabaden.outrider.health.sentinel.decision.WatchedService(
+        return new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
                 FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(fleet.redis()));
     }
 
@@ -279,7 +279,7 @@ class SentinelSessionsTest {
                     Optional.empty());
             try (FollowingStage following = FollowingStage.of(
                     directory,
-                    new org.bolabaden.outrider.health.sentinel.decision.WatchedService(
+                    new org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService(
                             FollowingStage.SERVICE,
                             new PrimarySource.Sentinels(settings),
                             FollowingStage.listed(fleet.redis())))) {
@@ -340,8 +340,8 @@ class SentinelSessionsTest {
     @Test
     void aPrimaryThatTheRegistryDoesNotListIsNotOfferedAndGetsNoPassword() throws Exception {
         RedisSecurity security = RedisSecurity.passwords("redis-secret", "sentinel-secret");
-        Optional<Login> redis = FollowingStage.login(directory, "redis", security.redis());
-        Optional<Login> sentinel = FollowingStage.login(directory, "sentinel", security.sentinel());
+        Optional<LoginCredentials> redis = FollowingStage.login(directory, "redis", security.redis());
+        Optional<LoginCredentials> sentinel = FollowingStage.login(directory, "sentinel", security.sentinel());
         StringBuffer received = new StringBuffer();
         try (RedisFleet fleet = RedisFleet.in(directory).security(security).start();
                 ServerSocket stranger = recording(received)) {

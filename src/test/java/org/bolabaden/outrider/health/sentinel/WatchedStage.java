@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
@@ -32,7 +32,7 @@ final class WatchedStage implements AutoCloseable {
     private final PrimaryWatcher watcher;
     private final FollowingStage following;
 
-    private WatchedStage(Path state, RedisFleet fleet, WatchedService watch) {
+    private WatchedStage(Path state, RedisFleet fleet, SinglePrimaryService watch) {
         this.fleet = fleet;
         this.watcher = new PrimaryWatcher(Set.copyOf(watch.listed().values()));
         this.following = FollowingStage.watched(state, watcher, watch);
@@ -58,7 +58,7 @@ final class WatchedStage implements AutoCloseable {
                 HealthCheckTlsSettings.OFF,
                 HealthCheckTlsSettings.OFF,
                 isolation);
-        WatchedService watch = new WatchedService(
+        SinglePrimaryService watch = new SinglePrimaryService(
                 FollowingStage.SERVICE, new PrimarySource.Sentinels(settings), FollowingStage.listed(listed));
         WatchedStage stage = new WatchedStage(state(directory), fleet, watch);
         stage.following.awaitOffered(fleet.primary());

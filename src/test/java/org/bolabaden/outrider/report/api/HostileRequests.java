@@ -17,7 +17,7 @@ import org.bolabaden.outrider.health.drain.DrainRequest;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.api.access.SameOriginCheck;
-import org.bolabaden.outrider.report.api.agent.AgentAnswer;
+import org.bolabaden.outrider.report.api.agent.AgentCheckReply;
 
 /** What comes in at the HTTP interface and at the agent-check, by anybody who reaches them. */
 public final class HostileRequests {
@@ -54,7 +54,7 @@ public final class HostileRequests {
 
     /** An answer is one line: HAProxy reads words of it. */
     private static Reading agent(Plan plan, String question) {
-        return AgentAnswer.to(question, new NodeName("node1.bolabaden.org"), plan, Drains.NONE, Drains.NONE)
+        return AgentCheckReply.to(question, new NodeName("node1.bolabaden.org"), plan, Drains.NONE, Drains.NONE)
                 .map(line -> {
                     if (!line.endsWith("\n")) {
                         throw new IllegalStateException("an answer without an end: " + line);

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
@@ -37,7 +37,7 @@ import org.bolabaden.outrider.health.probe.TestingHttpServer;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
 import org.bolabaden.outrider.report.frontdoor.CertificateWatch.HttpsName;
 import org.bolabaden.outrider.report.frontdoor.TlsHandshakeProber.Target;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.bolabaden.outrider.support.tls.PemFiles;
@@ -78,7 +78,7 @@ class CertificateWatchTest {
     private Optional<Endpoint> answering = Optional.empty();
 
     private final CertificateWatch watch = new CertificateWatch(
-            new TlsHandshakeProber(this::handshake, new EdgeBudget(() -> now), () -> now),
+            new TlsHandshakeProber(this::handshake, new EdgeProbeBudget(() -> now), () -> now),
             edge,
             new CertificateChangeRecheck(new CertificateChangeRecheck.Inputs(
                     () -> List.copyOf(watched),
@@ -92,7 +92,7 @@ class CertificateWatchTest {
     /** The fleet of a node without {@code certificates:}. */
     private static final class NoFleet implements FleetCertificates {
         @Override
-        public List<KeyedCertificate> held() {
+        public List<CertificateWithKey> held() {
             return List.of();
         }
 
@@ -102,7 +102,7 @@ class CertificateWatchTest {
         }
 
         @Override
-        public boolean add(KeyedCertificate certificate) {
+        public boolean add(CertificateWithKey certificate) {
             return false;
         }
 
@@ -164,7 +164,7 @@ class CertificateWatchTest {
         return id;
     }
 
-    private Map<ServedName, StepFault> look(TestingHttpServer own) {
+    private Map<ServedName, RequestPathStepFault> look(TestingHttpServer own) {
         return watch.look(List.of(new HttpsName(NAME, "Traefik", address(own))), List.of(authority.root()));
     }
 
@@ -184,7 +184,7 @@ class CertificateWatchTest {
             assertThat(rechecked).containsExactly(container);
 
             now += Duration.ofSeconds(2).toNanos();
-            assertThat(look(own).values()).extracting(StepFault::kind).containsExactly("expired");
+            assertThat(look(own).values()).extracting(RequestPathStepFault::kind).containsExactly("expired");
             assertThat(asked).hasSize(2);
             assertThat(edge.causes(Instant.now())).isEmpty();
             assertThat(own.requests()).isEmpty();
@@ -204,7 +204,7 @@ class CertificateWatchTest {
             look(own);
             now += Duration.ofSeconds(1).toNanos();
 
-            assertThat(look(own).values()).extracting(StepFault::kind).containsExactly("expired");
+            assertThat(look(own).values()).extracting(RequestPathStepFault::kind).containsExactly("expired");
         }
     }
 
@@ -217,7 +217,7 @@ class CertificateWatchTest {
             now += Duration.ofSeconds(5).toNanos();
 
             assertThat(watch.look(names, List.of()).values())
-                    .extracting(StepFault::kind)
+                    .extracting(RequestPathStepFault::kind)
                     .containsExactly("untrusted");
         }
     }

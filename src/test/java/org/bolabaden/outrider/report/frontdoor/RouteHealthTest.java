@@ -34,7 +34,7 @@ class RouteHealthTest {
                     new Endpoint("172.17.0.9", 80), false, PAGE.host(), "/")
             .direct(true);
     private static final ProxyRoute OWN =
-            SHOP.endingAt(new Application("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
+            SHOP.endingAt(new ProbedApplication("shop@docker", List.of(AT_CONTAINER), List.of(), Optional.empty()));
     private static final SiteProbeResult NO_DATABASE = answer(500, "no database");
     private static final SiteProbeResult LOGIN = answer(401, "");
     private static final Optional<SiteErrors> ALL_FAIL =

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.junit.jupiter.api.Test;
 
 class CrashLoopIncidentTest {
@@ -47,7 +47,7 @@ class CrashLoopIncidentTest {
                 Cause.ofOutage(CauseKind.NAME, "wiki", "wiki has no certificate yet", "", "", start, List.of("wiki"));
         Cause awaited = new Cause(
                 CauseKind.NAME,
-                StepFault.AWAITED,
+                RequestPathStepFault.AWAITED,
                 Condition.DOWN,
                 down.title(),
                 "",

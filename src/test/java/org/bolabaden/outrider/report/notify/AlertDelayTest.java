@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
@@ -18,7 +18,7 @@ class AlertDelayTest {
     private static final Cause STOPPED = outage(CauseKind.GONE, "wiki");
     private static final Cause UPDATING = outage(CauseKind.UPDATING, "wiki").as(Condition.PLANNED, List.of());
 
-    private final SharedPhone fleet = new SharedPhone(Receiver.Pace.DEFAULT);
+    private final SharedPhone fleet = new SharedPhone(NotificationReceiver.Pace.DEFAULT);
 
     private static Cause outage(CauseKind kind, String site) {
         return Cause.ofOutage(kind, site, site + " is down", "why", "next", Heard.START, List.of(site));

@@ -19,8 +19,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Ntfy;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.EventTable;
 
@@ -177,11 +177,11 @@ class FormsTest {
                 .toList();
 
         assertThat(problems.stream().flatMap(row -> row.events().stream()))
-                .containsExactlyInAnyOrderElementsOf(NoticeKind.ALL.stream()
+                .containsExactlyInAnyOrderElementsOf(NotifiableFaultKind.ALL.stream()
                         .flatMap(kind -> kind.opens().stream())
                         .toList());
         assertThat(problems)
-                .allSatisfy(row -> assertThat(NoticeKind.ALL).anySatisfy(kind -> {
+                .allSatisfy(row -> assertThat(NotifiableFaultKind.ALL).anySatisfy(kind -> {
                     assertThat(kind.opens()).containsAll(row.events());
                     assertThat(kind.closes()).containsAll(row.overWith());
                 }));

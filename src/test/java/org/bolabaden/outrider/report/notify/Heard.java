@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -14,11 +14,11 @@ import org.bolabaden.outrider.support.observe.Event;
 final class Heard {
     static final Instant START = Instant.parse("2026-11-28T10:00:00Z");
 
-    private final NoticeTracker digest;
+    private final NotificationTracker digest;
     private Instant now = START;
 
     Heard(ReceiverRules rules) {
-        digest = new NoticeTracker("node1", rules, START);
+        digest = new NotificationTracker("node1", rules, START);
     }
 
     static ReceiverRules rules() {
@@ -64,7 +64,7 @@ final class Heard {
         return after(Duration.ofSeconds(seconds));
     }
 
-    NoticeTracker digest() {
+    NotificationTracker digest() {
         return digest;
     }
 

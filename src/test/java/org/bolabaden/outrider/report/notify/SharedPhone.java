@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Cause;
@@ -21,15 +21,15 @@ final class SharedPhone {
     final List<Node> nodes;
     final List<Message> messages = new ArrayList<>();
     Set<String> crashed = Set.of();
-    private final Receiver.Pace pace;
+    private final NotificationReceiver.Pace pace;
     private int second;
 
     /** Creates a phone with {@code alert_after: 0s}. */
     SharedPhone() {
-        this(Receiver.Pace.WEBHOOK);
+        this(NotificationReceiver.Pace.WEBHOOK);
     }
 
-    SharedPhone(Receiver.Pace pace) {
+    SharedPhone(NotificationReceiver.Pace pace) {
         this.pace = pace;
         alder = new Node("alder");
         birch = new Node("birch");
@@ -46,7 +46,7 @@ final class SharedPhone {
 
         Condition own = Condition.WELL;
         private final SenderStagger turn;
-        private NoticeTracker tracker;
+        private NotificationTracker tracker;
         private List<Cause> causes = List.of();
         private Map<String, ReceiverReport> heard = Map.of();
 
@@ -58,7 +58,7 @@ final class SharedPhone {
 
         void restart() {
             tracker =
-                    new NoticeTracker(name, new ReceiverRules("phone", Receiver.Selection.DEFAULT, pace, true), now());
+                    new NotificationTracker(name, new ReceiverRules("phone", NotificationReceiver.Selection.DEFAULT, pace, true), now());
             tracker.resume(causes, now());
             runs = true;
         }

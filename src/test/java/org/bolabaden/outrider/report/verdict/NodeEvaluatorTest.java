@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.docker.UpdateAnnouncement;
 import org.bolabaden.outrider.fleet.docker.UpdateStep;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.NameTable;
-import org.bolabaden.outrider.fleet.routing.names.WantedName;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.traefik.PlannedAuxiliaryFiles;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -69,7 +69,7 @@ class NodeEvaluatorTest {
                 Map.of(),
                 List.of(),
                 LocalProxyEvidence.of(List.of(ways)),
-                Findings.NONE);
+                DetectedCauses.NONE);
     }
 
     @ParameterizedTest
@@ -105,18 +105,18 @@ class NodeEvaluatorTest {
         assertThat(judge(failing).causes())
                 .extracting(Cause::why)
                 .containsExactly("GET / is answered with 502. Requests go to birch:80");
-        assertThat(judge(failing.with(new Findings(List.of(found), List.of(), Map.of())))
+        assertThat(judge(failing.with(new DetectedCauses(List.of(found), List.of(), Map.of())))
                         .causes())
                 .containsExactly(found);
     }
 
     @Test
     void aWantedNameThatHasBecomeNoServiceIsJudgedToo() {
-        NameTable names = new NameTable(Stream.of("alder", "birch")
-                .map(node -> new WantedName(
+        RequestedNameTable names = new RequestedNameTable(Stream.of("alder", "birch")
+                .map(node -> new RequestedName(
                         "on." + node,
                         443,
-                        WantedName.Source.HTTP_ROUTER,
+                        RequestedName.Source.HTTP_ROUTER,
                         Optional.of(new NodeName(node)),
                         "web@docker",
                         Optional.empty()))
@@ -154,10 +154,10 @@ class NodeEvaluatorTest {
         Cause note = StartingCopies.note(BACKEND.id().service(), BACKEND.node(), NOW);
         Cause gone = Cause.ofOutage(CauseKind.GONE, "site", "site is down", "", "", NOW, List.of("site"));
 
-        assertThat(judge(served.with(new Findings(List.of(note), List.of(), Map.of()))))
+        assertThat(judge(served.with(new DetectedCauses(List.of(note), List.of(), Map.of()))))
                 .returns(Condition.WELL, Verdict::condition)
                 .returns(List.of(note), Verdict::causes);
-        assertThat(judge(served.with(new Findings(List.of(note, gone), List.of(), Map.of())))
+        assertThat(judge(served.with(new DetectedCauses(List.of(note, gone), List.of(), Map.of())))
                         .causes()
                         .getFirst()
                         .sentence())
@@ -169,7 +169,7 @@ class NodeEvaluatorTest {
         Cause other = Cause.ofConfiguration(CauseKind.DNS, "", "a record is wrong", "", "", NOW);
 
         assertThat(judge(state(PLAN, way("site", Result.UNVERIFIED))
-                                .with(new Findings(List.of(other), List.of(), Map.of())))
+                                .with(new DetectedCauses(List.of(other), List.of(), Map.of())))
                         .headline())
                 .isEqualTo("site is not verified; a record is wrong");
     }
@@ -240,7 +240,7 @@ class NodeEvaluatorTest {
                 Map.of(),
                 List.of(refused),
                 usual.edge(),
-                Findings.NONE));
+                DetectedCauses.NONE));
 
         assertThat(verdict.condition()).isEqualTo(expected);
         assertThat(verdict.causes().isEmpty()).isEqualTo(drained);

@@ -14,9 +14,9 @@ import org.bolabaden.outrider.report.verdict.VerdictInput.Contact;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
 import org.bolabaden.outrider.support.cause.Condition;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,9 +63,9 @@ class VerdictTest {
     }
 
     private static VerdictInput.OfName fails(String host, RequestPathStep step, boolean outage, String... services) {
-        StepFault fault = new StepFault(
+        RequestPathStepFault fault = new RequestPathStepFault(
                 step, step.word(), "no " + step.word(), "why " + step.word(), "mend " + step.word(), outage);
-        return new VerdictInput.OfName(new NameFault(host, fault), "b", List.of(services));
+        return new VerdictInput.OfName(new HostNameFault(host, fault), "b", List.of(services));
     }
 
     private static Verdict of(List<VerdictInput.OfName> names, VerdictInput.OfService... services) {
@@ -111,9 +111,9 @@ class VerdictTest {
 
     @Test
     void aCertificateThatIsOnItsWayDoesNotHideTheFaultOfItsContainer() {
-        StepFault ordering =
-                new StepFault(RequestPathStep.CERTIFICATE, StepFault.AWAITED, "no certificate yet", "", "wait", false);
-        VerdictInput.OfName awaited = new VerdictInput.OfName(new NameFault("www", ordering), "a", List.of("www"));
+        RequestPathStepFault ordering =
+                new RequestPathStepFault(RequestPathStep.CERTIFICATE, RequestPathStepFault.AWAITED, "no certificate yet", "", "wait", false);
+        VerdictInput.OfName awaited = new VerdictInput.OfName(new HostNameFault("www", ordering), "a", List.of("www"));
 
         Verdict verdict = of(
                 List.of(awaited, fails("www", RequestPathStep.CONTAINER, false, "www")), site("www", untrusted("b")));

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
@@ -510,7 +510,7 @@ class HoldersTest {
                 SavedRouting.NONE.routes(),
                 SavedRouting.NONE.containers(),
                 SavedRouting.NONE.owners(),
-                new GoneLedger(Map.of(restored.name, List.of(awaited)), List.of()),
+                new GoneNameLedger(Map.of(restored.name, List.of(awaited)), List.of()),
                 SavedRouting.NONE.labels(),
                 HolderLedger.UNSAVED);
         restored.startOutrider();

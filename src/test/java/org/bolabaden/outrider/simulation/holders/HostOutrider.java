@@ -32,8 +32,8 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.holder.Holder;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.holder.ClaimHolderRecord;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
@@ -41,13 +41,13 @@ import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
-import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
 import org.bolabaden.outrider.fleet.routing.SimulatedDecisions;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -58,7 +58,7 @@ import org.bolabaden.outrider.support.json.JsonTrees;
 
 /** One run of a node's Outrider, with the product's routing, planner, reports and state files. Each step returns true if it has changed something. */
 final class HostOutrider {
-    Routing last;
+    RoutingDecision last;
 
     private final DatabaseHost host;
     private final DatabaseFleet fleet;
@@ -94,8 +94,8 @@ final class HostOutrider {
     }
 
     private static HolderLedger withoutRefusals(HolderLedger ledger) {
-        Map<PortOrName, Holder> all = new TreeMap<>(ledger.holders());
-        all.replaceAll((place, one) -> new Holder(
+        Map<PortOrName, ClaimHolderRecord> all = new TreeMap<>(ledger.holders());
+        all.replaceAll((place, one) -> new ClaimHolderRecord(
                 place,
                 one.term(),
                 one.revision() + 1,
@@ -184,7 +184,7 @@ final class HostOutrider {
         return !before.equals(Arrays.asList(heard.get(name), answers.get(name), dead.get(name), host.drains()));
     }
 
-    private Map<CopyState.Of, CopyState> checked() {
+    private Map<CopyEligibility.Of, CopyEligibility> checked() {
         return CopyHealthSource.of(last, id -> Optional.ofNullable(verdicts.get(id)), host.drains(), host.now());
     }
 
@@ -196,15 +196,15 @@ final class HostOutrider {
         return true;
     }
 
-    private void decide(RoutingCarryOver memory, Map<CopyState.Of, CopyState> checked) {
-        Routing before = last;
+    private void decide(RoutingCarryOver memory, Map<CopyEligibility.Of, CopyEligibility> checked) {
+        RoutingDecision before = last;
         last = FleetRouting.decide(
-                new FleetFacts(
+                new FleetRoutingInput(
                         host.files,
-                        new FleetFacts.OwnNode(
+                        new FleetRoutingInput.OwnNode(
                                 Optional.empty(), docker, Set.of(5432, 5433, 9187), "", true, OptionalInt.empty()),
                         peers(),
-                        new FleetFacts.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
+                        new FleetRoutingInput.LinkFacts(KnownHops.NOTHING, NodeLinkReport.WHOLE, Map.copyOf(dead)),
                         PassthroughFacts.NONE,
                         host.drains(),
                         host.now(),
@@ -260,7 +260,7 @@ final class HostOutrider {
                 .collect(Collectors.toMap(Map.Entry::getKey, node -> of.apply(node.getValue())));
     }
 
-    private NodeReport told(OwnReport own) {
+    private NodeReport told(LocalRoutingReport own) {
         HolderReport holders = new HolderReport(
                 own.holders().holders().stream()
                         .filter(one -> fleet.planted != HolderFault.DOES_NOT_REPEAT_THE_PEERS

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.TestBackends;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -64,7 +64,7 @@ final class SimulatedPool {
                 .toList();
         backends.forEach(backend -> servers.put(backend.id(), new PoolServer(backend)));
         Service site = Service.ofContainers(
-                backends.getFirst().id().service(), Section.HTTP, OptionalInt.empty(), backends, Copies.UNSAID);
+                backends.getFirst().id().service(), Section.HTTP, OptionalInt.empty(), backends, ReplicaMode.UNSAID);
         Configuration running = new Configuration(settings, TestBackends.registry(site), clock.instant());
         proxy = new PoolProxy(clock, servers);
         probes = new PoolProbes(clock, servers, running, this::replan);

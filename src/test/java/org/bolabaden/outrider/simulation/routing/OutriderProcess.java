@@ -11,11 +11,11 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFile;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
-import org.bolabaden.outrider.fleet.routing.reports.OwnReport;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
 
@@ -40,7 +40,7 @@ final class OutriderProcess {
      * @param heard the JSON of the peers' reports
      * @param seen the containers at the last reading of Traefik
      */
-    record Decision(FleetFacts facts, Routing routing, Map<NodeName, String> heard, List<Instance> seen) {}
+    record Decision(FleetRoutingInput facts, RoutingDecision routing, Map<NodeName, String> heard, List<Instance> seen) {}
 
     /** Starts with the machine's state directory, and makes the first decision from it. */
     OutriderProcess(Machine machine, SimulatedFleet fleet) {
@@ -123,8 +123,8 @@ final class OutriderProcess {
     }
 
     private Decision decideFrom(RoutingCarryOver memory) {
-        FleetFacts facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
-        Routing decided = FleetRouting.decide(facts, memory);
+        FleetRoutingInput facts = sources.facts(last == null ? Map.of() : outputs.checked(last));
+        RoutingDecision decided = FleetRouting.decide(facts, memory);
         if (fleet.checksKeptResults()) {
             RoutingRules.requireSameRouting(machine, decided, FleetRouting.decide(facts, memory.withoutResults()));
         }
@@ -144,7 +144,7 @@ final class OutriderProcess {
         return !machine.state.routing.equals(before);
     }
 
-    private String reportOf(OwnReport own) {
+    private String reportOf(LocalRoutingReport own) {
         NodeReport bare = new NodeReport(
                 machine.name,
                 "simulated",

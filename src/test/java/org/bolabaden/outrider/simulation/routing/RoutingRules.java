@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.routing.DiscoveredRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 
 /** Checks each {@link RoutingRule}, and throws {@link BrokenRule} at the first that does not hold. */
 final class RoutingRules {
@@ -32,7 +32,7 @@ final class RoutingRules {
     }
 
     /** Compares a decision with the one that the same facts give without the kept results. */
-    static void requireSameRouting(Machine machine, Routing kept, Routing fresh) {
+    static void requireSameRouting(Machine machine, RoutingDecision kept, RoutingDecision fresh) {
         List<Object> one = effects(kept);
         List<Object> other = effects(fresh);
         if (!one.equals(other)) {
@@ -42,7 +42,7 @@ final class RoutingRules {
         }
     }
 
-    private static List<Object> effects(Routing routing) {
+    private static List<Object> effects(RoutingDecision routing) {
         DiscoveredRouting details = routing.discovered().orElseThrow();
         return List.of(
                 routing.running().registry(),

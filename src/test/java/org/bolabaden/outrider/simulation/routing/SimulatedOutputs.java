@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
 import org.bolabaden.outrider.fleet.routing.CopyHealthSource;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.traefik.OwnRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
@@ -82,7 +82,7 @@ final class SimulatedOutputs {
         return !next.equals(before);
     }
 
-    Map<CopyState.Of, CopyState> checked(OutriderProcess.Decision decided) {
+    Map<CopyEligibility.Of, CopyEligibility> checked(OutriderProcess.Decision decided) {
         return CopyHealthSource.of(
                 decided.routing(),
                 id -> Optional.ofNullable(verdicts.get(id)),
@@ -144,7 +144,7 @@ final class SimulatedOutputs {
         return true;
     }
 
-    void requireTrueVerdict(Routing routing) {
+    void requireTrueVerdict(RoutingDecision routing) {
         toRender.ifPresent(wanted -> verdict.requireTrue(routing, plan(wanted), verdicts, wanted.drains()));
     }
 

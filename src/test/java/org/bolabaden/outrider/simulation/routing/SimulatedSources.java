@@ -27,13 +27,13 @@ import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.docker.SimulatedDocker;
-import org.bolabaden.outrider.fleet.holder.CopyState;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.PeerHolderReports;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.FleetFacts;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
@@ -42,7 +42,7 @@ import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * The sources of one process's {@link FleetFacts}, in the place of {@code FleetFactSources}. Each step returns true if it has changed
+ * The sources of one process's {@link FleetRoutingInput}, in the place of {@code FleetRoutingInputSources}. Each step returns true if it has changed
  * something.
  */
 final class SimulatedSources {
@@ -84,13 +84,13 @@ final class SimulatedSources {
                 && machine.written.passesTo().isPresent();
     }
 
-    FleetFacts facts(Map<CopyState.Of, CopyState> checked) {
+    FleetRoutingInput facts(Map<CopyEligibility.Of, CopyEligibility> checked) {
         readingWasUsed = true;
-        return new FleetFacts(
+        return new FleetRoutingInput(
                 machine.files,
-                new FleetFacts.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
+                new FleetRoutingInput.OwnNode(traefik, docker, Set.of(Image.PORT), "", true, OptionalInt.empty()),
                 peers(),
-                new FleetFacts.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
+                new FleetRoutingInput.LinkFacts(machine.state.hops, NodeLinkReport.WHOLE, dead),
                 new PassthroughFacts(machine.state.leases, loaded, purging, ports, Set.of(), Set.of(), List.of()),
                 heard.values().stream()
                         .map(report -> report.drains().drains())
@@ -133,8 +133,8 @@ final class SimulatedSources {
         if (!fleet.has(PlantedFault.TAKES_RANKS_FOR_ENDED)) {
             return told;
         }
-        List<Rank> ended = told.ranks().stream()
-                .map(rank -> new Rank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
+        List<ClaimRank> ended = told.ranks().stream()
+                .map(rank -> new ClaimRank(rank.claim(), Integer.MAX_VALUE, Instant.EPOCH, true))
                 .toList();
         return new HolderReport(told.holders(), ended, told.addresses(), told.states(), told.notes(), told.unsure());
     }

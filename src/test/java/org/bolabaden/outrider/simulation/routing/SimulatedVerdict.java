@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.Routing;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
 import org.bolabaden.outrider.health.drain.Drains;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.frontdoor.SimulatedWays;
-import org.bolabaden.outrider.report.verdict.Findings;
+import org.bolabaden.outrider.report.verdict.DetectedCauses;
 import org.bolabaden.outrider.report.verdict.LocalProxyEvidence;
 import org.bolabaden.outrider.report.verdict.NodeState;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
@@ -45,7 +45,7 @@ final class SimulatedVerdict {
         this.visits = new Visits(fleet);
     }
 
-    void requireTrue(Routing routing, Plan ofServices, Map<BackendId, BackendVerdict> checks, Drains drains) {
+    void requireTrue(RoutingDecision routing, Plan ofServices, Map<BackendId, BackendVerdict> checks, Drains drains) {
         Plan plan = new Plan(0, ofServices.services(), ofServices.forwarding(), routing.planned());
         NodeState state = state(routing.running(), plan, checks, drains);
         Map<String, Condition> conditions = Verdict.of(state, Set.of()).services();
@@ -102,7 +102,7 @@ final class SimulatedVerdict {
                 Map.of(),
                 List.of(),
                 LocalProxyEvidence.of(evidence),
-                Findings.NONE);
+                DetectedCauses.NONE);
     }
 
     private static BackendHealth health(BackendVerdict verdict) {

@@ -15,23 +15,23 @@ import org.junit.jupiter.api.Test;
 class RestingWorkerTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final Published<Integer> input = new Published<>(0);
+    private final ObservableValue<Integer> input = new ObservableValue<>(0);
     private final BlockingQueue<Integer> seen = new LinkedBlockingQueue<>();
 
-    private Worker started(Duration pause, Consumer<Worker> end) {
-        Worker.Turn turn = () -> {
+    private PeriodicWorker started(Duration pause, Consumer<PeriodicWorker> end) {
+        PeriodicWorker.Turn turn = () -> {
             seen.add(input.get());
-            end.accept(Worker.current().orElseThrow());
+            end.accept(PeriodicWorker.current().orElseThrow());
             return pause;
         };
-        Worker worker = new Worker("resting", HOUR, pause, Duration.ZERO, turn, _ -> {}, _ -> HOUR);
+        PeriodicWorker worker = new PeriodicWorker("resting", HOUR, pause, Duration.ZERO, turn, _ -> {}, _ -> HOUR);
         worker.start();
         return worker;
     }
 
     @Test
     void noChangeOfAValueThatWasReadIsMissed() throws InterruptedException {
-        try (var _ = started(Duration.ZERO, Worker::mayRest)) {
+        try (var _ = started(Duration.ZERO, PeriodicWorker::mayRest)) {
             for (int value = 0; value < 500; value++) {
                 input.set(value);
                 assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo(value);
@@ -50,7 +50,7 @@ class RestingWorkerTest {
     }
 
     private void assertNoSecondTurn(Duration pause, int value) throws InterruptedException {
-        try (var _ = started(pause, Worker::mayRest)) {
+        try (var _ = started(pause, PeriodicWorker::mayRest)) {
             assertThat(seen.poll(1, TimeUnit.MINUTES)).isZero();
             input.set(value);
             assertThat(seen.poll(100, TimeUnit.MILLISECONDS)).isNull();

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /**
  * The means for HTTP-01 and DNS-01.
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.http.HttpCaller;
  * @param environment the variables, which may hold that provider's token
  */
 record ChallengeClients(
-        TokenFetcher fetcher, TxtPropagationWait propagation, HttpCaller web, Map<String, String> environment) {
+        TokenFetcher fetcher, TxtPropagationWait propagation, VertxHttpClient web, Map<String, String> environment) {
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final int LONGEST_ANSWER = 1024 * 1024;
 
@@ -25,7 +25,7 @@ record ChallengeClients(
         return new ChallengeClients(
                 TokenFetcher.ofTheMachine(vertx),
                 TxtPropagationWait.PUBLIC,
-                new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER),
+                new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER),
                 System.getenv());
     }
 

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -67,7 +67,7 @@ final class ChallengeListener implements AutoCloseable {
                     .exceptionHandler(gone -> {})
                     .requestHandler(this::answer)
                     .listen(at.port(), at.host());
-            open = Optional.of(new Open(at, HttpCaller.await(listening, DEADLINE)));
+            open = Optional.of(new Open(at, VertxHttpClient.await(listening, DEADLINE)));
         }
     }
 

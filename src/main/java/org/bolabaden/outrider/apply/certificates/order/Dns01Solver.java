@@ -7,7 +7,7 @@ import org.bolabaden.outrider.apply.certificates.order.acme.AcmeFailures;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
@@ -37,11 +37,11 @@ final class Dns01Solver implements ChallengeSolver {
      *
      * @param test the self-test of HTTP-01, if DNS-01 stands in for that
      */
-    Dns01Solver(CertificateDomains names, ChallengeTxtRecords texts, Waiting waiting, Optional<SelfTestResult> test) {
+    Dns01Solver(CertificateDomains names, ChallengeTxtRecords texts, Waiting waiting, Optional<Http01SelfTestResult> test) {
         this.names = names;
         this.texts = texts;
         this.waiting = waiting;
-        this.failed = new FailedChallenge(true, false, test.flatMap(SelfTestResult::failure));
+        this.failed = new FailedChallenge(true, false, test.flatMap(Http01SelfTestResult::failure));
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.support.time.Deadline;
@@ -27,7 +27,7 @@ final class DnsChangeWatcher {
 
     /** Starts the lookups in the background if they are due, and returns whether any name is watched. */
     boolean follow(OrderPlanner book) {
-        Map<CertificateDomains, SelfTestResult.Digest> tests = book.failedTests();
+        Map<CertificateDomains, Http01SelfTestResult.Digest> tests = book.failedTests();
         if (!tests.isEmpty()
                 && next.hasPassed()
                 && looking.filter(Thread::isAlive).isEmpty()) {
@@ -38,12 +38,12 @@ final class DnsChangeWatcher {
         return !tests.isEmpty();
     }
 
-    private void look(Map<CertificateDomains, SelfTestResult.Digest> tests, OrderPlanner book) {
+    private void look(Map<CertificateDomains, Http01SelfTestResult.Digest> tests, OrderPlanner book) {
         try {
-            for (Map.Entry<CertificateDomains, SelfTestResult.Digest> test : tests.entrySet()) {
+            for (Map.Entry<CertificateDomains, Http01SelfTestResult.Digest> test : tests.entrySet()) {
                 List<InetAddress> now = fetcher.addresses(test.getKey().names().getFirst());
                 if (!now.isEmpty()
-                        && SelfTestResult.hash(now) != test.getValue().addresses()) {
+                        && Http01SelfTestResult.hash(now) != test.getValue().addresses()) {
                     book.moved(test.getKey());
                     wake.run();
                 }

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
@@ -36,9 +36,9 @@ record FailedOrder(
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
 
     FailedOrder {
-        retryAfter = Times.least(retryAfter, at.plus(LONGEST_RETRY_AFTER));
+        retryAfter = TimeComparisons.least(retryAfter, at.plus(LONGEST_RETRY_AFTER));
         forgivenAt = challenge.isPresent()
-                ? Times.least(forgivenAt, RetryTimes.allForgiven(at))
+                ? TimeComparisons.least(forgivenAt, RetryTimes.allForgiven(at))
                 : RetryTimes.likelyForgiven(at, count);
     }
 
@@ -47,7 +47,7 @@ record FailedOrder(
     }
 
     /** Returns what the self-test saw, if it failed too. */
-    Optional<SelfTestResult.Digest> test() {
+    Optional<Http01SelfTestResult.Digest> test() {
         return challenge.flatMap(FailedChallenge::test);
     }
 
@@ -60,7 +60,7 @@ record FailedOrder(
                 failure.reason(),
                 failure.remedy(),
                 failure.challenge(),
-                Times.greatest(now, before.map(FailedOrder::forgivenAt).orElse(now))
+                TimeComparisons.greatest(now, before.map(FailedOrder::forgivenAt).orElse(now))
                         .plus(RetryTimes.FORGIVENESS));
     }
 }

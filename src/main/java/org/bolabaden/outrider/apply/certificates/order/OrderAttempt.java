@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeFailures;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeOrder;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
@@ -114,7 +114,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
 
     private void issue(ChallengeValidation ended) throws OrderException, InterruptedException {
         AcmeOrder order = ended.validated();
-        Optional<KeyedCertificate> before = held();
+        Optional<CertificateWithKey> before = held();
         desk.book().asking(names);
         desk.refresh();
         AcmeOrder.Issued issued = order.finish(desk.book().report().node());
@@ -124,7 +124,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
         desk.book()
                 .issued(
                         names,
-                        before.map(KeyedCertificate::facts),
+                        before.map(CertificateWithKey::facts),
                         issued.replaces(),
                         desk.watch().now());
         events.issued(issued.certificate().facts(), ended.answers(), ended.age());
@@ -143,7 +143,7 @@ record OrderAttempt(CertificateDomains names, OrderCoordinator desk, FleetCertif
                 .flatMap(held -> RenewalId.of(held.chain().getFirst()));
     }
 
-    private Optional<KeyedCertificate> held() {
+    private Optional<CertificateWithKey> held() {
         return fleet.held().stream()
                 .filter(one -> one.facts().names().equals(names))
                 .findFirst();

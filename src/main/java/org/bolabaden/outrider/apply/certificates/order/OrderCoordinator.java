@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
@@ -34,7 +34,7 @@ final class OrderCoordinator {
     private final OrderPlanner book;
     private final OrderFiles files;
     private final FleetCertificates fleet;
-    private final AccountProofs proofs;
+    private final AcmeAccountAuthenticator proofs;
     private final Supplier<List<RequiredCertificate>> wanted;
     private Map<String, Optional<OrderReport>> parsed = Map.of();
     private String published = "";
@@ -48,7 +48,7 @@ final class OrderCoordinator {
             CertificateSettings settings,
             OrderFiles files,
             FleetCertificates fleet,
-            AccountProofs proofs,
+            AcmeAccountAuthenticator proofs,
             Supplier<List<RequiredCertificate>> wanted,
             AuthorityClock clock) {
         this.settings = settings;
@@ -112,7 +112,7 @@ final class OrderCoordinator {
                 new OrderInput(
                         wanted.get(),
                         fleet.held().stream()
-                                .map(KeyedCertificate::facts)
+                                .map(CertificateWithKey::facts)
                                 .collect(Collectors.toMap(CertificateFacts::names, facts -> facts)),
                         peerReports.stream()
                                 .flatMap(report -> report.held().stream())

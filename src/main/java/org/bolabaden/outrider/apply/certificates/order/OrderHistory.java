@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 
@@ -18,15 +18,15 @@ final class OrderHistory {
     private static final int MAX_SETS = 1_000;
 
     private final NodeName node;
-    private final Map<CertificateDomains, IssueHistory> history;
+    private final Map<CertificateDomains, IssuanceHistory> history;
     private final Map<CertificateDomains, FailedOrder> stuck = new HashMap<>();
 
-    OrderHistory(NodeName node, Map<CertificateDomains, IssueHistory> history) {
+    OrderHistory(NodeName node, Map<CertificateDomains, IssuanceHistory> history) {
         this.node = node;
         this.history = new HashMap<>(history);
     }
 
-    Map<CertificateDomains, IssueHistory> history() {
+    Map<CertificateDomains, IssuanceHistory> history() {
         return history;
     }
 
@@ -34,11 +34,11 @@ final class OrderHistory {
         return stuck;
     }
 
-    void hear(Map<CertificateDomains, IssueHistory> told, Instant now) {
+    void hear(Map<CertificateDomains, IssuanceHistory> told, Instant now) {
         told.forEach((names, more) -> {
-            IssueHistory recent = more.equals(history.get(names)) ? IssueHistory.EMPTY : recent(more, now);
-            if (!recent.equals(IssueHistory.EMPTY) && (history.size() < MAX_SETS || history.containsKey(names))) {
-                history.merge(names, recent, IssueHistory::merge);
+            IssuanceHistory recent = more.equals(history.get(names)) ? IssuanceHistory.EMPTY : recent(more, now);
+            if (!recent.equals(IssuanceHistory.EMPTY) && (history.size() < MAX_SETS || history.containsKey(names))) {
+                history.merge(names, recent, IssuanceHistory::merge);
             }
         });
     }
@@ -49,11 +49,11 @@ final class OrderHistory {
      */
     void forgetOld(Instant now) {
         history.replaceAll((names, known) -> recent(known, now));
-        history.values().removeIf(IssueHistory.EMPTY::equals);
+        history.values().removeIf(IssuanceHistory.EMPTY::equals);
     }
 
-    private static IssueHistory recent(IssueHistory all, Instant now) {
-        return all.between(now.minus(IssueHistory.KEPT), now.plus(CLOCK_SLACK));
+    private static IssuanceHistory recent(IssuanceHistory all, Instant now) {
+        return all.between(now.minus(IssuanceHistory.KEPT), now.plus(CLOCK_SLACK));
     }
 
     /**
@@ -65,12 +65,12 @@ final class OrderHistory {
     void issued(CertificateDomains names, boolean first, boolean exempt, Instant now) {
         // A success cancels a refusal only if it is later, so it is dated at least one second after it.
         Instant at = refusal(names)
-                .map(failure -> Times.greatest(now, failure.at().plusSeconds(1)))
+                .map(failure -> TimeComparisons.greatest(now, failure.at().plusSeconds(1)))
                 .orElse(now);
         stuck.remove(names);
         add(
                 names,
-                new IssueHistory(
+                new IssuanceHistory(
                         Optional.of(at),
                         exempt ? List.of() : List.of(at),
                         first ? Optional.of(at) : Optional.empty(),
@@ -87,7 +87,7 @@ final class OrderHistory {
         stuck.remove(names);
         add(
                 names,
-                new IssueHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
+                new IssuanceHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
     }
 
     /** Returns true if DNS-01 does not work for these names. A provider's single failure may be an accident. */
@@ -98,10 +98,10 @@ final class OrderHistory {
     }
 
     Optional<FailedOrder> refusal(CertificateDomains names) {
-        return history.getOrDefault(names, IssueHistory.EMPTY).refusal();
+        return history.getOrDefault(names, IssuanceHistory.EMPTY).refusal();
     }
 
-    private void add(CertificateDomains names, IssueHistory more) {
-        history.merge(names, more, IssueHistory::merge);
+    private void add(CertificateDomains names, IssuanceHistory more) {
+        history.merge(names, more, IssuanceHistory::merge);
     }
 }

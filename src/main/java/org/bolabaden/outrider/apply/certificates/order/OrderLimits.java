@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
@@ -59,7 +59,7 @@ final class OrderLimits {
         // A wildcard may go beyond the budgets for new certificates, because it is what ends the waiting of the other
         // names.
         int beyond = RequiredCertificate.hasWildcard(names) ? MORE_FOR_WILDCARDS : 0;
-        IssueHistory history = own.historyOf(names);
+        IssuanceHistory history = own.historyOf(names);
         boolean strict = isLetsEncrypt(own.authority());
         List<EarliestOrderTime> limits = new ArrayList<>();
         history.refusal().map(failure -> backoff(failure, held, occasion)).ifPresent(limits::add);
@@ -94,7 +94,7 @@ final class OrderLimits {
         Instant at =
                 switch (occasion) {
                     case DUE -> RetryTimes.unchanged(failure, held);
-                    case CHANGED -> Times.least(RetryTimes.changed(failure), RetryTimes.unchanged(failure, held));
+                    case CHANGED -> TimeComparisons.least(RetryTimes.changed(failure), RetryTimes.unchanged(failure, held));
                     case FORCED -> failure.at();
                 };
         return new EarliestOrderTime(
@@ -107,10 +107,10 @@ final class OrderLimits {
      * Returns the earliest time for another certificate with the same names, whatever a clock or a renewal window says:
      * a day after the last was issued, or a quarter of the way from then to the held one's expiry if that is sooner.
      */
-    private static Optional<EarliestOrderTime> spacing(IssueHistory history, CertificateFacts held) {
+    private static Optional<EarliestOrderTime> spacing(IssuanceHistory history, CertificateFacts held) {
         return history.lastIssued()
                 .map(last -> last.plus(
-                        Times.least(DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
+                        TimeComparisons.least(DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
                 .map(at -> new EarliestOrderTime(at, "a certificate was issued less than a day ago"));
     }
 
@@ -118,12 +118,12 @@ final class OrderLimits {
      * Keeps the last certificate that the authority allows in reserve, for a forced order or a certificate that is
      * about to expire.
      */
-    private static EarliestOrderTime perSet(IssueHistory history, Optional<CertificateFacts> held, boolean forced) {
+    private static EarliestOrderTime perSet(IssuanceHistory history, Optional<CertificateFacts> held, boolean forced) {
         Instant sparing = bucket(history.counted(), PER_SET - 1);
         Instant urgent =
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
         return new EarliestOrderTime(
-                Times.greatest(bucket(history.counted(), PER_SET), Times.least(sparing, urgent)),
+                TimeComparisons.greatest(bucket(history.counted(), PER_SET), TimeComparisons.least(sparing, urgent)),
                 "these names have had as many certificates as the CA allows for now");
     }
 
@@ -135,12 +135,12 @@ final class OrderLimits {
     private static Instant bucket(List<Instant> counted, int capacity) {
         Instant full = Instant.EPOCH;
         for (Instant issued : counted) {
-            full = Times.greatest(full, issued).plus(REFILL);
+            full = TimeComparisons.greatest(full, issued).plus(REFILL);
         }
-        int oldest = counted.size() - (int) IssueHistory.KEPT.dividedBy(REFILL);
-        return Times.greatest(
+        int oldest = counted.size() - (int) IssuanceHistory.KEPT.dividedBy(REFILL);
+        return TimeComparisons.greatest(
                 full.minus(REFILL.multipliedBy(capacity - 1L)),
-                oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(IssueHistory.KEPT));
+                oldest < 0 ? Instant.EPOCH : counted.get(oldest).plus(IssuanceHistory.KEPT));
     }
 
     private static Optional<EarliestOrderTime> newNames(

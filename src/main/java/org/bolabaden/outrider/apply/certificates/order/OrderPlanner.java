@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderLimits.Occasion;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
@@ -87,7 +87,7 @@ final class OrderPlanner {
         noticed.keySet().retainAll(due);
         retests.keepOnly(due);
         memory.stuck().keySet().removeIf(set -> !names.contains(set) || isMended(set, before));
-        due.forEach(set -> noticed.merge(set, now, Times::least));
+        due.forEach(set -> noticed.merge(set, now, TimeComparisons::least));
     }
 
     private boolean isMended(CertificateDomains names, Map<CertificateDomains, CertificateFacts> before) {
@@ -147,7 +147,7 @@ final class OrderPlanner {
         OrderQueue queue = new OrderQueue(names, own, input, now);
         Instant since = noticed.get(names);
         if (since == null && !forced.contains(names)) {
-            return new EarliestOrderTime(Times.greatest(dueAt(names), now.plusSeconds(1)), "");
+            return new EarliestOrderTime(TimeComparisons.greatest(dueAt(names), now.plusSeconds(1)), "");
         }
         EarliestOrderTime turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
         return turn.orLater(new EarliestOrderTime(
@@ -179,7 +179,7 @@ final class OrderPlanner {
                         retested(set.names())
                                 .map(refusal -> new OrderQueue(set.names(), own, input, now)
                                         .retestAt(retests.due(set.names(), refusal)))
-                                .map(retest -> Times.least(turn.at(), Times.greatest(retest, pace(set.names()))))
+                                .map(retest -> TimeComparisons.least(turn.at(), TimeComparisons.greatest(retest, pace(set.names()))))
                                 .orElse(turn.at())));
         return times;
     }
@@ -194,8 +194,8 @@ final class OrderPlanner {
     }
 
     /** Returns what the failed self-tests of this node's refused orders saw. */
-    synchronized Map<CertificateDomains, SelfTestResult.Digest> failedTests() {
-        Map<CertificateDomains, SelfTestResult.Digest> tests = new HashMap<>();
+    synchronized Map<CertificateDomains, Http01SelfTestResult.Digest> failedTests() {
+        Map<CertificateDomains, Http01SelfTestResult.Digest> tests = new HashMap<>();
         noticed.keySet()
                 .forEach(names -> retested(names).flatMap(FailedOrder::test).ifPresent(seen -> tests.put(names, seen)));
         return tests;
@@ -305,7 +305,7 @@ final class OrderPlanner {
      * Takes the result of a self-test, and returns whether the authority is to be asked. It always is, unless the test was only repeated
      * and saw nothing new.
      */
-    synchronized boolean tested(CertificateDomains names, SelfTestResult.Digest seen, Instant now) {
+    synchronized boolean tested(CertificateDomains names, Http01SelfTestResult.Digest seen, Instant now) {
         Optional<FailedOrder> same =
                 retested(names).filter(refusal -> refusal.test().equals(Optional.of(seen)));
         if (same.isEmpty() || isAllowed(names, report(), false, now)) {
@@ -319,7 +319,7 @@ final class OrderPlanner {
     /** Records that an order is about to be sent to the authority. */
     synchronized void placing(CertificateDomains names, Instant now) {
         underWay.add(names);
-        ordersPaidAt = Times.greatest(ordersPaidAt, now).plus(PER_ORDER);
+        ordersPaidAt = TimeComparisons.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
     /** Records that the authority is about to be asked to issue the certificate. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 import org.bolabaden.outrider.support.time.Backoff;
@@ -87,7 +87,7 @@ final class OrderQueue {
         return input.peers().stream()
                 .flatMap(peer -> peer.claimOf(names, now).stream()
                         .map(claim -> new EarliestOrderTime(
-                                Times.greatest(claim.end(), mine.at()),
+                                TimeComparisons.greatest(claim.end(), mine.at()),
                                 peer.activity(names, now).orElse(""))))
                 .findFirst()
                 .orElse(mine);
@@ -121,7 +121,7 @@ final class OrderQueue {
     private Duration step(Instant from) {
         return input.heldFor(names)
                 .filter(held -> !held.isExpired(from))
-                .map(held -> Times.least(
+                .map(held -> TimeComparisons.least(
                         STEP_IF_DUE, Duration.between(from, held.notAfter()).dividedBy(STEPS)))
                 .orElse(STEP_IF_MISSING);
     }
@@ -130,7 +130,7 @@ final class OrderQueue {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
             return new EarliestOrderTime(
-                    Times.greatest(failure.at().plus(wait), failure.retryAfter()), "this node is backing off after a"
+                    TimeComparisons.greatest(failure.at().plus(wait), failure.retryAfter()), "this node is backing off after a"
                             + " failed request");
         });
     }

@@ -29,7 +29,7 @@ public record OrderReport(
         Set<CertificateDomains> able,
         Optional<OrderClaim> claim,
         Map<CertificateDomains, FailedOrder> stuck,
-        Map<CertificateDomains, IssueHistory> history) {
+        Map<CertificateDomains, IssuanceHistory> history) {
     public OrderReport {
         able = Set.copyOf(able);
         stuck = Map.copyOf(stuck);
@@ -41,7 +41,7 @@ public record OrderReport(
     }
 
     /** Returns this node's report with only the parts that must survive a restart. */
-    OrderReport remembering(Optional<OrderClaim> atWork, Map<CertificateDomains, IssueHistory> known) {
+    OrderReport remembering(Optional<OrderClaim> atWork, Map<CertificateDomains, IssuanceHistory> known) {
         return new OrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }
 
@@ -49,8 +49,8 @@ public record OrderReport(
         return new OrderReport(node, authority, otherThumbprint, able, claim, stuck, history);
     }
 
-    IssueHistory historyOf(CertificateDomains names) {
-        return history.getOrDefault(names, IssueHistory.EMPTY);
+    IssuanceHistory historyOf(CertificateDomains names) {
+        return history.getOrDefault(names, IssuanceHistory.EMPTY);
     }
 
     /** Returns the sentence for an operator while this node orders the certificate. */

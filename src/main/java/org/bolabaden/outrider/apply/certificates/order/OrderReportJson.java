@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -83,7 +83,7 @@ record OrderReportJson(
     record ClaimedSet(String names, boolean dns, Optional<String> finding) {}
 
     record History(Optional<Long> issued, List<Long> counted, Optional<Long> first, Optional<Failure> refusal) {
-        static History of(IssueHistory known, Set<FailedOrder> withText) {
+        static History of(IssuanceHistory known, Set<FailedOrder> withText) {
             return new History(
                     known.lastIssued().map(Instant::getEpochSecond),
                     known.counted().stream().map(Instant::getEpochSecond).toList(),
@@ -91,8 +91,8 @@ record OrderReportJson(
                     known.refusal().map(failure -> Failure.of(failure, withText.contains(failure))));
         }
 
-        IssueHistory toHistory() {
-            return new IssueHistory(
+        IssuanceHistory toHistory() {
+            return new IssuanceHistory(
                     issued.map(OrderReportJson::instant),
                     counted.stream().map(OrderReportJson::instant).toList(),
                     first.map(OrderReportJson::instant),
@@ -139,13 +139,13 @@ record OrderReportJson(
                     failed.byDns(),
                     failed.promising(),
                     forgivenAt.getEpochSecond(),
-                    failed.test().map(SelfTestResult.Digest::addresses),
-                    failed.test().map(SelfTestResult.Digest::answers));
+                    failed.test().map(Http01SelfTestResult.Digest::addresses),
+                    failed.test().map(Http01SelfTestResult.Digest::answers));
         }
 
         FailedChallenge toChallenge() {
             return new FailedChallenge(
-                    dns, promising, addresses.map(found -> new SelfTestResult.Digest(found, answers.orElse(0))));
+                    dns, promising, addresses.map(found -> new Http01SelfTestResult.Digest(found, answers.orElse(0))));
         }
     }
 

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.apply.certificates.FleetCertificates;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -44,7 +44,7 @@ final class OrderRunner {
     private final ChallengeClients challengeTypes;
     private final OrderEvents events;
     private final Runnable claimsChanged;
-    private final SelfTests tests;
+    private final Http01SelfTestRunner tests;
     private final ChallengeValidations validations;
     private final DnsChangeWatcher addresses;
     private final Deadline started = Deadline.now();
@@ -65,7 +65,7 @@ final class OrderRunner {
         this.challengeTypes = challengeTypes;
         this.events = events;
         this.claimsChanged = claimsChanged;
-        this.tests = new SelfTests(challengeTypes.fetcher(), wake);
+        this.tests = new Http01SelfTestRunner(challengeTypes.fetcher(), wake);
         this.validations = new ChallengeValidations(wake);
         this.addresses = new DnsChangeWatcher(challengeTypes.fetcher(), wake);
     }
@@ -216,7 +216,7 @@ final class OrderRunner {
             return false;
         }
         CertificateDomains names = next.get().names();
-        Optional<SelfTestResult> test = tests.result(names);
+        Optional<Http01SelfTestResult> test = tests.result(names);
         if (test.isEmpty()
                 || desk.book().tested(names, test.get().digest(), desk.watch().now())) {
             boolean refused = desk.book().report().historyOf(names).refusal().isPresent();
@@ -231,7 +231,7 @@ final class OrderRunner {
         return true;
     }
 
-    private Http01Solver httpAnswers(SelfTestResult test, boolean refused, NodeSettings settings, ChallengePath path) {
+    private Http01Solver httpAnswers(Http01SelfTestResult test, boolean refused, NodeSettings settings, ChallengePath path) {
         Optional<Duration> takeover = Http01Solver.needsPort(path.barrier(), test, refused)
                 ? Optional.of(hearing(settings).plus(challengeTypes.fetcher().loading()))
                 : Optional.empty();
@@ -249,14 +249,14 @@ final class OrderRunner {
     }
 
     private boolean hasFailedItsTest(RequiredCertificate set) {
-        return tests.result(set.names()).flatMap(SelfTestResult::failure).isPresent();
+        return tests.result(set.names()).flatMap(Http01SelfTestResult::failure).isPresent();
     }
 
     private OrderAttempt attempt(CertificateDomains names, OrderCoordinator desk) {
         return new OrderAttempt(names, desk, fleet, events);
     }
 
-    private List<KeyedCertificate> ordered(OrderCoordinator desk) {
+    private List<CertificateWithKey> ordered(OrderCoordinator desk) {
         Set<CertificateDomains> able = desk.book().report().able();
         return fleet.held().stream()
                 .filter(one -> one.facts().origin().method() == CertificateOrigin.Method.ORDERED)
@@ -267,7 +267,7 @@ final class OrderRunner {
     private static Duration pause(OrderCoordinator desk, Duration longest) {
         Instant now = desk.watch().now();
         return desk.book().work(now).values().stream()
-                .map(at -> Times.greatest(SECOND, Duration.between(now, at)))
-                .reduce(longest, Times::least);
+                .map(at -> TimeComparisons.greatest(SECOND, Duration.between(now, at)))
+                .reduce(longest, TimeComparisons::least);
     }
 }

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
-import org.bolabaden.outrider.fleet.routing.names.NameTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
 import org.bolabaden.outrider.fleet.traefik.ChallengePath;
 import org.bolabaden.outrider.fleet.traefik.RouterWriter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
@@ -46,7 +46,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
 
     private final FleetCertificates fleet;
-    private final AccountProofs proofs;
+    private final AcmeAccountAuthenticator proofs;
     private final Supplier<PlannedRouting> routing;
     private final Supplier<Optional<TraefikConfig>> traefik;
     private final MemoizedResult<List<RequiredCertificate>> wanted = new MemoizedResult<>();
@@ -55,8 +55,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private final OrderEvents outcomes;
     private final ChallengeRoute challengeRoute;
     private final Supplier<ChallengeClients> challengeTypes;
-    private final Worker orderer;
-    private final Worker follower;
+    private final PeriodicWorker orderer;
+    private final PeriodicWorker follower;
     private volatile Optional<Configuration> running = Optional.empty();
     private volatile Optional<OrderCoordinator> desk = Optional.empty();
     private volatile boolean working;
@@ -72,7 +72,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
      */
     public OrderStage(
             FleetCertificates fleet,
-            AccountProofs proofs,
+            AcmeAccountAuthenticator proofs,
             Supplier<PlannedRouting> routing,
             Supplier<Optional<TraefikConfig>> traefik,
             RouterWriter routers,
@@ -95,7 +95,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     OrderStage(
             FleetCertificates fleet,
-            AccountProofs proofs,
+            AcmeAccountAuthenticator proofs,
             Supplier<PlannedRouting> routing,
             Supplier<Optional<TraefikConfig>> traefik,
             RouterWriter routers,
@@ -115,8 +115,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
         this.challengeRoute = new ChallengeRoute(publicVertx, routers, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
-        this.orderer = new Worker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
-        this.follower = new Worker(
+        this.orderer = new PeriodicWorker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
+        this.follower = new PeriodicWorker(
                 "certificate-challenges", AT_REST.multipliedBy(2), AT_REST, Duration.ZERO, this::follow, fault);
     }
 
@@ -164,14 +164,14 @@ public final class OrderStage implements Stage, CertificateOrderer {
         }
         Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings(), path(now)) : AT_REST;
         outcomes.failing(
-                desk.map(open -> OrderList.failing(open.book(), open.watch().now()))
+                desk.map(open -> OrderStatusList.failing(open.book(), open.watch().now()))
                         .orElse(Set.of()));
         return pause;
     }
 
     private List<RequiredCertificate> wanted(CertificateSettings settings) {
         Configuration now = running.orElseThrow();
-        NameTable names = routing.get().names();
+        RequestedNameTable names = routing.get().names();
         TraefikConfig config = traefik.get().orElse(TraefikConfig.EMPTY);
         return wanted.of(
                 List.of(now, names, config, settings),
@@ -209,7 +209,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     @Override
     public List<Order> orders() {
-        return desk.map(open -> OrderList.of(open.book(), open.watch().now())).orElse(List.of());
+        return desk.map(open -> OrderStatusList.of(open.book(), open.watch().now())).orElse(List.of());
     }
 
     private Stream<CertificateDomains> failing() {

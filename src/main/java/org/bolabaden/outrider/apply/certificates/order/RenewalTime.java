@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
 
@@ -33,7 +33,7 @@ final class RenewalTime {
                                 .dividedBy(2L * PLACES)
                                 .multipliedBy(place)))
                 .orElseGet(() -> certificate.notAfter().minus(life.dividedBy(life.compareTo(SHORT_LIFE) < 0 ? 2 : 3)));
-        return Times.least(due, lastCall(certificate));
+        return TimeComparisons.least(due, lastCall(certificate));
     }
 
     /**
@@ -41,7 +41,7 @@ final class RenewalTime {
      * prevents an order for its names.
      */
     static Instant lastCall(CertificateFacts certificate) {
-        return certificate.notAfter().minus(Times.least(life(certificate).dividedBy(6), LAST_DAYS));
+        return certificate.notAfter().minus(TimeComparisons.least(life(certificate).dividedBy(6), LAST_DAYS));
     }
 
     static Duration life(CertificateFacts certificate) {

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.OwnerTag;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -37,12 +37,12 @@ final class CloudflareZone implements Zone {
 
     private final Cloudflare settings;
     private final Map<String, String> environment;
-    private final HttpCaller web;
+    private final VertxHttpClient web;
     private final RequestBudget budget;
     private final Set<String> aliases = new HashSet<>();
     private Optional<String> found = Optional.empty();
 
-    CloudflareZone(Cloudflare settings, Map<String, String> environment, HttpCaller web, RequestBudget budget) {
+    CloudflareZone(Cloudflare settings, Map<String, String> environment, VertxHttpClient web, RequestBudget budget) {
         this.settings = settings;
         this.environment = environment;
         this.web = web;
@@ -61,7 +61,7 @@ final class CloudflareZone implements Zone {
                         && record.path("name").asText().equalsIgnoreCase(name)) {
                     aliases.add(name);
                 }
-                CloudflareAnswers.record(record)
+                CloudflareResponseParser.record(record)
                         .filter(one -> one.key().name().equals(name))
                         .ifPresent(records::add);
             }
@@ -207,11 +207,11 @@ final class CloudflareZone implements Zone {
             throws ZoneException, InterruptedException {
         budget.take();
         URI url = URI.create(settings.api().toString().replaceFirst("/$", "") + path);
-        RequestOptions request = HttpCaller.request(method, url)
+        RequestOptions request = VertxHttpClient.request(method, url)
                 .putHeader("Authorization", "Bearer " + secrets.token())
                 .putHeader("Content-Type", "application/json");
         try {
-            return CloudflareAnswers.judge(web.call(request, body), secrets);
+            return CloudflareResponseParser.judge(web.call(request, body), secrets);
         } catch (IOException silent) {
             throw ZoneException.because(secrets.without(settings.api().getHost() + ": " + silent.getMessage()));
         }

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class DnsRecordsStage implements Stage {
     private final Map<String, String> environment;
     private final EventSink events;
     private final InstantSource clock;
-    private final DnsCounts counts;
+    private final DnsMetrics counts;
     // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
     // with an earlier address is not taken for another machine's.
     private final DuplicateNodeNames namesakes = new DuplicateNodeNames();
@@ -81,7 +81,7 @@ public final class DnsRecordsStage implements Stage {
         this.events = events;
         this.clock = clock;
         this.counts =
-                new DnsCounts(meters, () -> !status().map(DnsStatus::isRight).orElse(true));
+                new DnsMetrics(meters, () -> !status().map(DnsStatus::isRight).orElse(true));
     }
 
     /** Whether the fleet wants this node's records. */
@@ -92,8 +92,8 @@ public final class DnsRecordsStage implements Stage {
         REMOVED
     }
 
-    static HttpCaller caller(Vertx vertx) {
-        return new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER);
+    static VertxHttpClient caller(Vertx vertx) {
+        return new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER);
     }
 
     @Override
@@ -116,14 +116,14 @@ public final class DnsRecordsStage implements Stage {
             return;
         }
         counts.begin();
-        HttpCaller web = caller(vertx);
+        VertxHttpClient web = caller(vertx);
         updater = new RecordUpdater(
                 settings.get(),
                 seams,
                 new RecordUpdater.Tools(
                         Zone.of(settings.get(), environment, web),
                         namesakes,
-                        new AddressFinder(web),
+                        new PublicIpFinder(web),
                         settings.get()
                                 .withdrawal()
                                 .edge()

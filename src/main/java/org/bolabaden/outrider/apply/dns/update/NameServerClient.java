@@ -81,7 +81,7 @@ record NameServerClient(Endpoint endpoint) {
     }
 
     private static WireMessage.Answer send(Socket socket, byte[] message) throws IOException {
-        socket.getOutputStream().write(new Wire().sized(message).toBytes());
+        socket.getOutputStream().write(new DnsWireFormat().sized(message).toBytes());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] answer = new byte[in.readUnsignedShort()];
         in.readFully(answer);

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.dns.ProxyHealth;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.TrackedFault;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Checks this node's own proxies the way a client reaches them, or else follows the sidecar's verdict on them. It has its own thread, so that a slow DNS provider
@@ -33,10 +33,10 @@ final class ProxyHealthCheck implements AutoCloseable {
 
     private final EdgeCheck check;
     private final Supplier<Optional<String>> verdict;
-    private final HttpCaller web;
+    private final VertxHttpClient web;
     private final Duration pause;
     private final TrackedFault fault;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private volatile ProxyHealth health = ProxyHealth.UNKNOWN;
 
     ProxyHealthCheck(EdgeCheck check, Supplier<Optional<String>> verdict, Vertx vertx, EventSink events) {
@@ -45,7 +45,7 @@ final class ProxyHealthCheck implements AutoCloseable {
         this.web = web(vertx);
         this.pause = Collections.min(List.of(INTERVAL, check.after().dividedBy(LOOKS_TO_DEATH)));
         this.fault = new TrackedFault(events);
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "dns-proxy-check",
                 LONGEST_TURN,
                 INTERVAL,
@@ -55,8 +55,8 @@ final class ProxyHealthCheck implements AutoCloseable {
         worker.start();
     }
 
-    static HttpCaller web(Vertx vertx) {
-        return new HttpCaller(vertx, DEADLINE, 1);
+    static VertxHttpClient web(Vertx vertx) {
+        return new VertxHttpClient(vertx, DEADLINE, 1);
     }
 
     /** Returns why this node's proxies count as dead, or empty if they do not. */
@@ -78,7 +78,7 @@ final class ProxyHealthCheck implements AutoCloseable {
     }
 
     /** Returns what is wrong with the proxies now: by the check's URL, or by the sidecar's verdict if it has none. */
-    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> verdict, HttpCaller web)
+    static Optional<String> fault(EdgeCheck check, Supplier<Optional<String>> verdict, VertxHttpClient web)
             throws InterruptedException {
         return check.url().isPresent() ? request(check.url().get(), check, web) : verdict.get();
     }
@@ -87,9 +87,9 @@ final class ProxyHealthCheck implements AutoCloseable {
      * Makes one request and returns what is wrong with the response, or empty if it is good. The certificate is not
      * verified.
      */
-    private static Optional<String> request(URI url, EdgeCheck check, HttpCaller web) throws InterruptedException {
+    private static Optional<String> request(URI url, EdgeCheck check, VertxHttpClient web) throws InterruptedException {
         try {
-            RequestOptions request = HttpCaller.request(HttpMethod.GET, url);
+            RequestOptions request = VertxHttpClient.request(HttpMethod.GET, url);
             // The name goes into the Host header and the TLS handshake, while the connection goes to the URL's host.
             check.host()
                     .ifPresent(name -> request.setServer(
@@ -98,7 +98,7 @@ final class ProxyHealthCheck implements AutoCloseable {
             HttpClientOptions trustAll =
                     new HttpClientOptions().setTrustAll(true).setVerifyHost(false);
             int status =
-                    HttpCaller.await(web.send(request, "", trustAll), DEADLINE).status();
+                    VertxHttpClient.await(web.send(request, "", trustAll), DEADLINE).status();
             return check.status().filter(good -> !good.contains(status)).map(bad -> "HTTP " + status);
         } catch (IOException silent) {
             return Optional.of(String.valueOf(silent.getMessage()));

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -49,7 +49,7 @@ final class RecordUpdater implements ZoneReconciler.Witness, AutoCloseable {
     private final DnsRecordsStage.Seams seams;
     private final Tools tools;
     private final DnsEvents reports;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private volatile DnsStatus status;
     private Map<RecordType, DesiredRecord> addresses = Map.of();
     private Deadline addressesUntil = Deadline.now();
@@ -57,19 +57,19 @@ final class RecordUpdater implements ZoneReconciler.Witness, AutoCloseable {
     // When the DNS zone is updated next, and the facts behind the last update, such as whether this node was drained.
     // If they change, the update runs early, unless "known" was cleared because the provider asked for a pause.
     private Deadline nextPass = Deadline.now();
-    private Optional<RecordInput> known = Optional.empty();
+    private Optional<DesiredRecordsInput> known = Optional.empty();
 
     /** The collaborators of a {@link RecordUpdater}. */
     record Tools(
             Zone zone,
             DuplicateNodeNames namesakes,
-            AddressFinder finder,
+            PublicIpFinder finder,
             Optional<ProxyHealthCheck> edge,
             RecordsLackingCertificate unserved,
             Supplier<DnsRecordsStage.Belonging> belonging,
             EventSink events,
             InstantSource clock,
-            DnsCounts counts) {}
+            DnsMetrics counts) {}
 
     /** Creates the updater and starts its thread. */
     RecordUpdater(DnsSettings settings, DnsRecordsStage.Seams seams, Tools tools) {
@@ -78,7 +78,7 @@ final class RecordUpdater implements ZoneReconciler.Witness, AutoCloseable {
         this.tools = tools;
         this.reports = new DnsEvents(tools.events());
         this.status = DnsStatus.starting(tools.zone().toString());
-        this.worker = new Worker("dns", LONGEST_TURN, AFTER_A_BUG, TICK, this::turn, this::failed);
+        this.worker = new PeriodicWorker("dns", LONGEST_TURN, AFTER_A_BUG, TICK, this::turn, this::failed);
         worker.start();
     }
 
@@ -99,12 +99,12 @@ final class RecordUpdater implements ZoneReconciler.Witness, AutoCloseable {
         return worker.heartbeat();
     }
 
-    private RecordInput currentInput() {
-        return new RecordInput(
+    private DesiredRecordsInput currentInput() {
+        return new DesiredRecordsInput(
                 seams.drained().getAsBoolean(),
                 tools.edge().flatMap(ProxyHealthCheck::dead),
                 unpublished(),
-                RecordInput.dead(
+                DesiredRecordsInput.dead(
                         settings, seams.deadSince().get(), tools.clock().instant()));
     }
 
@@ -123,7 +123,7 @@ final class RecordUpdater implements ZoneReconciler.Witness, AutoCloseable {
                 || tools.belonging().get() == DnsRecordsStage.Belonging.UNKNOWN) {
             return UNTIL_CERTIFICATES_ARE_KNOWN;
         }
-        RecordInput now = currentInput();
+        DesiredRecordsInput now = currentInput();
         if (nextPass.hasPassed() || known.filter(before -> !before.equals(now)).isPresent()) {
             known = Optional.of(now);
             Duration rest = Collections.max(List.of(updateZone(), leastPause()));

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.dns.RecordSetPlan;
 import org.bolabaden.outrider.apply.dns.ZonePlanner;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /** Withdraws the records of another node that leaves the fleet and cannot withdraw them itself. The last record of a name stays. */
 public record RemovedNodeCleanup(String name, Consumer<Change> made) implements ZoneReconciler.Witness {
@@ -29,9 +29,9 @@ public record RemovedNodeCleanup(String name, Consumer<Change> made) implements 
      */
     public List<ZoneRecord> withdraw(DnsSettings settings, String own, Map<String, String> environment, Vertx vertx)
             throws ZoneException, InterruptedException {
-        HttpCaller web = DnsRecordsStage.caller(vertx);
-        DesiredRecords wanted = new RecordInput(false, Optional.empty(), Map.of(), Set.of(name))
-                .wanted(own, settings, new AddressFinder(web).find(settings.address(), settings.types()));
+        VertxHttpClient web = DnsRecordsStage.caller(vertx);
+        DesiredRecords wanted = new DesiredRecordsInput(false, Optional.empty(), Map.of(), Set.of(name))
+                .wanted(own, settings, new PublicIpFinder(web).find(settings.address(), settings.types()));
         return new ZoneReconciler(
                         Zone.of(settings, environment, web),
                         settings.names(),

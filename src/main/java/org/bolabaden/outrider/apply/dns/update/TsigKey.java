@@ -94,11 +94,11 @@ record TsigKey(String name, String algorithm, Bytes secret) {
 
     /** Signs a DNS message whose additional section is empty. */
     Signed sign(byte[] message, long seconds) throws IOException {
-        byte[] mac = mac(new Wire()
+        byte[] mac = mac(new DnsWireFormat()
                 .bytes(message)
                 .bytes(variables(seconds, FUDGE_SECONDS, 0, new byte[0]))
                 .toBytes());
-        byte[] data = new Wire()
+        byte[] data = new DnsWireFormat()
                 .name(algorithm)
                 .u48(seconds)
                 .u16(FUDGE_SECONDS)
@@ -107,7 +107,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
                 .u16(0)
                 .u16(0)
                 .toBytes();
-        Wire out = new Wire().bytes(message);
+        DnsWireFormat out = new DnsWireFormat().bytes(message);
         new WireRecord(name, WireRecord.TSIG, WireRecord.ANY, 0, Bytes.of(data)).write(out);
         byte[] whole = out.toBytes();
         ByteBuffer.wrap(whole).putShort(10, (short) 1);
@@ -120,7 +120,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
             throw new IOException("the answer is not signed");
         }
         ByteBuffer data = ByteBuffer.wrap(answer.tsig().getFirst().data().array());
-        String word = Wire.name(data);
+        String word = DnsWireFormat.name(data);
         long signedAt = ((data.getShort() & 0xffffL) << 32) | (data.getInt() & 0xffffffffL);
         int fudge = data.getShort() & 0xffff;
         byte[] mac = new byte[data.getShort() & 0xffff];
@@ -132,7 +132,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
         if (error != 0) {
             throw new IOException(ERRORS.getOrDefault(error, "the server rejects the TSIG signature (" + error + ")"));
         }
-        byte[] expected = mac(new Wire()
+        byte[] expected = mac(new DnsWireFormat()
                 .sized(requestMac.array())
                 .bytes(answer.unsigned().array())
                 .bytes(variables(signedAt, fudge, error, other))
@@ -146,7 +146,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
     }
 
     private byte[] variables(long seconds, int fudge, int error, byte[] other) {
-        return new Wire()
+        return new DnsWireFormat()
                 .name(name)
                 .u16(WireRecord.ANY)
                 .u32(0)

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.dns.update;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /**
  * The TXT records at a DNS provider, each added and removed by its value, so that others of the same name stay. A record goes into the
@@ -14,7 +14,7 @@ public interface TxtRecords {
     record Text(String name, String value) {}
 
     /** Returns the TXT records of the zone that the settings describe. */
-    static TxtRecords of(DnsSettings settings, Map<String, String> environment, HttpCaller web) {
+    static TxtRecords of(DnsSettings settings, Map<String, String> environment, VertxHttpClient web) {
         return switch (settings.provider()) {
             case DnsSettings.Cloudflare cloudflare ->
                 new CloudflareTxtRecords(

@@ -32,7 +32,7 @@ final class WireMessage {
 
     private static byte[] message(
             int id, int flags, String name, int type, List<WireRecord> second, List<WireRecord> third) {
-        Wire out = new Wire().u16(id).u16(flags).u16(1).u16(second.size()).u16(third.size());
+        DnsWireFormat out = new DnsWireFormat().u16(id).u16(flags).u16(1).u16(second.size()).u16(third.size());
         out.u16(0).name(name).u16(type).u16(WireRecord.IN);
         second.forEach(record -> record.write(out));
         third.forEach(record -> record.write(out));
@@ -67,7 +67,7 @@ final class WireMessage {
                 counts[section] = in.getShort() & 0xffff;
             }
             for (int question = 0; question < counts[0]; question++) {
-                Wire.name(in);
+                DnsWireFormat.name(in);
                 in.getInt();
             }
             List<WireRecord> answers = new ArrayList<>();
@@ -98,7 +98,7 @@ final class WireMessage {
     }
 
     private static WireRecord record(ByteBuffer in) throws IOException {
-        String name = Wire.name(in);
+        String name = DnsWireFormat.name(in);
         int type = in.getShort() & 0xffff;
         int rrClass = in.getShort() & 0xffff;
         long ttl = in.getInt() & 0xffffffffL;
@@ -106,7 +106,7 @@ final class WireMessage {
         if (type == WireRecord.NS && data.length > 0) {
             // An NS record's name may use compression pointers into the message, so it is expanded and kept as text.
             int end = in.position() + data.length;
-            Bytes server = WireRecord.text(name, Wire.name(in), ttl).data();
+            Bytes server = WireRecord.text(name, DnsWireFormat.name(in), ttl).data();
             in.position(end);
             return new WireRecord(name, type, rrClass, ttl, server);
         }

@@ -44,12 +44,12 @@ record WireRecord(String name, int type, int rrClass, long ttl, Bytes data) {
                 TXT,
                 IN,
                 ttl,
-                Bytes.of(new Wire().u8(bytes.length).bytes(bytes).toBytes()));
+                Bytes.of(new DnsWireFormat().u8(bytes.length).bytes(bytes).toBytes()));
     }
 
     static WireRecord alias(String name, String target, long ttl) {
         return new WireRecord(
-                name, CNAME, IN, ttl, Bytes.of(new Wire().name(target).toBytes()));
+                name, CNAME, IN, ttl, Bytes.of(new DnsWireFormat().name(target).toBytes()));
     }
 
     /** Returns the update that deletes all records of this name and type. */
@@ -92,7 +92,7 @@ record WireRecord(String name, int type, int rrClass, long ttl, Bytes data) {
         return new WireRecord(name, type, NONE, 0, data);
     }
 
-    void write(Wire out) {
+    void write(DnsWireFormat out) {
         out.name(name).u16(type).u16(rrClass).u32(ttl).sized(data.array());
     }
 }

@@ -7,14 +7,14 @@ import java.util.Set;
 import org.bolabaden.outrider.apply.dns.Change;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /**
  * A DNS zone at its provider. Only one thread may use it, and each call blocks until it ends or its deadline passes.
  */
 public interface Zone {
     /** Returns the zone that the settings describe, without contacting the provider. */
-    static Zone of(DnsSettings settings, Map<String, String> environment, HttpCaller web) {
+    static Zone of(DnsSettings settings, Map<String, String> environment, VertxHttpClient web) {
         return switch (settings.provider()) {
             case DnsSettings.Cloudflare cloudflare ->
                 new CloudflareZone(

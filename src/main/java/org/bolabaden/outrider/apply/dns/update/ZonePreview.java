@@ -12,7 +12,7 @@ import org.bolabaden.outrider.apply.dns.DnsStatus;
 import org.bolabaden.outrider.apply.dns.DuplicateNodeNames;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /** Computes the changes that would be made to the DNS zone now, without making them. */
 public final class ZonePreview {
@@ -35,13 +35,13 @@ public final class ZonePreview {
             Map<String, String> environment,
             Vertx vertx)
             throws ZoneException, InterruptedException {
-        HttpCaller web = DnsRecordsStage.caller(vertx);
+        VertxHttpClient web = DnsRecordsStage.caller(vertx);
         Zone zone = Zone.of(settings, environment, web);
-        Map<RecordType, DesiredRecord> addresses = new AddressFinder(web).find(settings.address(), settings.types());
+        Map<RecordType, DesiredRecord> addresses = new PublicIpFinder(web).find(settings.address(), settings.types());
         Optional<String> edge = settings.withdrawal().edge().isPresent()
                 ? ProxyHealthCheck.fault(settings.withdrawal().edge().get(), deadEdge, ProxyHealthCheck.web(vertx))
                 : Optional.empty();
-        RecordInput situation = new RecordInput(drained, edge, Map.of(), Set.of());
+        DesiredRecordsInput situation = new DesiredRecordsInput(drained, edge, Map.of(), Set.of());
         List<DnsStatus.OfSet> sets = ZoneReconciler.look(
                 zone,
                 settings.names(),

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerHandling;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -89,7 +89,7 @@ public record DesiredState(List<Pool> pools) {
             Weight initialWeight,
             boolean backup,
             boolean followed,
-            ServerHandling handling) {
+            ServerApplyOptions handling) {
 
         public boolean ready() {
             return admin == Admin.READY;
@@ -111,12 +111,12 @@ public record DesiredState(List<Pool> pools) {
                     initialWeight,
                     backup,
                     false,
-                    ServerHandling.of(Order.SERVE_AS_IF_UP));
+                    ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
         }
 
         Server leftToHaproxy() {
-            ServerHandling left =
-                    new ServerHandling(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
+            ServerApplyOptions left =
+                    new ServerApplyOptions(handling.order(), handling.keptIfLast(), handling.passedOver(), true);
             return new Server(ref, backend, admin, weight, address, port, initialWeight, backup, followed, left);
         }
 

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -57,8 +57,8 @@ final class HopBackends {
 
     /** Returns the desired state of the hop's pools, for the servers that HAProxy already has. */
     static Stream<DesiredState.Pool> pools(Plan plan, ActualState actual) {
-        List<Forwarding.Target> targets =
-                plan.forwarding().listener().map(Forwarding.Listener::targets).orElse(List.of());
+        List<NodeForwardingConfig.Target> targets =
+                plan.forwarding().listener().map(NodeForwardingConfig.Listener::targets).orElse(List.of());
         return plan.services().values().stream()
                 .flatMap(service -> Stream.concat(
                         pooled(service.service()).map(variant -> pool(service, variant, targets, actual)),
@@ -66,14 +66,14 @@ final class HopBackends {
                 .filter(pool -> !pool.servers().isEmpty());
     }
 
-    private static Stream<RouteVariant> pooled(Service service) {
+    private static Stream<EntryPointForwarding> pooled(Service service) {
         return service.route().stream()
                 .flatMap(route -> route.variants().stream())
-                .filter(variant -> variant.hopKind() == RouteVariant.HopKind.PROXY_POOL);
+                .filter(variant -> variant.hopKind() == EntryPointForwarding.HopKind.PROXY_POOL);
     }
 
     private static DesiredState.Pool pool(
-            ServicePlan plan, RouteVariant variant, List<Forwarding.Target> targets, ActualState actual) {
+            ServicePlan plan, EntryPointForwarding variant, List<NodeForwardingConfig.Target> targets, ActualState actual) {
         String name = HopBackendNames.ofPool(plan.service().name(), variant.scheme());
         return present(
                 targets.stream()
@@ -94,7 +94,7 @@ final class HopBackends {
     }
 
     private static DesiredState.Server server(
-            ServicePlan plan, String pool, Forwarding.Target target, HopWeight share) {
+            ServicePlan plan, String pool, NodeForwardingConfig.Target target, HopWeight share) {
         ServiceName service = plan.service().name();
         return new DesiredState.Server(
                 new ServerRef(pool, target.node().value()),

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /**
  * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program
@@ -38,7 +38,7 @@ public final class BindCheck implements OutputCheck {
     @Override
     public List<String> problems(List<Candidate> candidates) {
         List<Candidate> ours = candidates.stream()
-                .filter(candidate -> candidate.proxy() == Proxy.HAPROXY)
+                .filter(candidate -> candidate.proxy() == ProxyKind.HAPROXY)
                 .toList();
         List<String> problems = new ArrayList<>();
         Set<BindAddress> known = onDisk(ours);

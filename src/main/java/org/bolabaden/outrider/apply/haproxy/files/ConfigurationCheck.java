@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Validates the rendered HAProxy files with one run of {@code haproxy -c}. A user's own template that has a
@@ -32,7 +32,7 @@ public final class ConfigurationCheck implements OutputCheck {
     // The built-in templates have HAProxy look names up when it starts anew. A check must not wait for a name server.
     private static final Map<String, String> WITHOUT_LOOKUPS = Map.of("OUTRIDER_CHECK", "1");
 
-    private final Commands commands;
+    private final ProcessRunner commands;
     private final Duration limit;
     private final List<Path> programs;
 
@@ -44,7 +44,7 @@ public final class ConfigurationCheck implements OutputCheck {
      * @param program the HAProxy executable; if empty, it is looked for in the {@code PATH} and the usual system
      *     directories
      */
-    public ConfigurationCheck(Commands commands, Duration limit, Optional<Path> program) {
+    public ConfigurationCheck(ProcessRunner commands, Duration limit, Optional<Path> program) {
         this.commands = commands;
         this.limit = limit;
         this.programs =
@@ -94,7 +94,7 @@ public final class ConfigurationCheck implements OutputCheck {
     private static boolean isOurs(Candidate candidate) {
         boolean judgedByCommand = !candidate.template().isBuiltin()
                 && !candidate.template().validate().isEmpty();
-        return candidate.proxy() == Proxy.HAPROXY && !judgedByCommand;
+        return candidate.proxy() == ProxyKind.HAPROXY && !judgedByCommand;
     }
 
     private List<String> problems(Path program, List<Candidate> candidates) {
@@ -107,24 +107,24 @@ public final class ConfigurationCheck implements OutputCheck {
         String output =
                 String.join(", ", shown.values().stream().map(Path::toString).toList());
         return switch (commands.run(command, WITHOUT_LOOKUPS, limit)) {
-            case Commands.Result.Ended ended
+            case ProcessRunner.Result.Ended ended
             when ended.exit() == 0 || ended.output().contains(NO_LISTENER) -> List.of();
-            case Commands.Result.Ended ended -> {
+            case ProcessRunner.Result.Ended ended -> {
                 // HAProxy quotes the words that it rejects, so secrets in its output must be masked.
                 ProgramOutputRedactor said = ProgramOutputRedactor.about(
                         candidates.stream().map(Candidate::text).collect(Collectors.joining("\n")));
                 yield faults(ended, output, shown).stream().map(said::shown).toList();
             }
-            case Commands.Result.TimedOut timedOut ->
+            case ProcessRunner.Result.TimedOut timedOut ->
                 List.of(output + ": " + program + " -c did not end within "
                         + timedOut.limit().toMillis() + " ms; a host name in the file may be slow to resolve");
-            case Commands.Result.NotStarted failed ->
+            case ProcessRunner.Result.NotStarted failed ->
                 List.of(output + ": cannot be checked, " + program + " does not start: " + failed.reason());
-            case Commands.Result.Stopped stopped -> List.of(output + ": was not checked, since Outrider is stopping");
+            case ProcessRunner.Result.Stopped stopped -> List.of(output + ": was not checked, since Outrider is stopping");
         };
     }
 
-    private static List<String> faults(Commands.Result.Ended ended, String output, Map<Path, Path> shown) {
+    private static List<String> faults(ProcessRunner.Result.Ended ended, String output, Map<Path, Path> shown) {
         List<String> faults = ConfigErrorParser.faults(ended.output().lines().toList(), shown);
         return faults.isEmpty()
                 ? List.of(output + ": haproxy -c ended with " + ended.exit() + ": " + ended.lastLine())

@@ -19,19 +19,19 @@ import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
- * Hands each reading of a hand-written HAProxy to the {@link HaproxySource}, and its {@linkplain HaproxyServerReport reports} to the checks. It has
+ * Hands each reading of a hand-written HAProxy to the {@link HaproxyBackendDiscovery}, and its {@linkplain HaproxyServerReport reports} to the checks. It has
  * its own thread, because a new configuration must not delay the applier's next command.
  */
 public final class FollowStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofMillis(250);
 
-    private final HaproxySource source;
+    private final HaproxyBackendDiscovery source;
     private final HaproxyStage haproxy;
     private final Followers followers;
-    private final Worker worker;
+    private final PeriodicWorker worker;
 
     private Optional<ActualState> taken = Optional.empty();
     private Map<BackendId, ServerRef> mapped = Map.of();
@@ -46,11 +46,11 @@ public final class FollowStage implements Stage, CauseSource {
      */
     public record Followers(Consumer<ActualState> services, Consumer<Map<BackendId, HaproxyServerReport>> reports) {}
 
-    public FollowStage(HaproxySource source, HaproxyStage haproxy, Followers followers, EventSink events) {
+    public FollowStage(HaproxyBackendDiscovery source, HaproxyStage haproxy, Followers followers, EventSink events) {
         this.source = source;
         this.haproxy = haproxy;
         this.followers = followers;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "haproxy-follower",
                 Duration.ofMinutes(2),
                 PACE,
@@ -101,7 +101,7 @@ public final class FollowStage implements Stage, CauseSource {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 }

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.render.Reload;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Reloads HAProxy through its master socket, or else by the template's command. A reload counts as live only when a new
@@ -43,7 +43,7 @@ public final class HaproxyReload implements Reload {
     private final Optional<RuntimeSocket> runtime;
     private final Optional<MasterSocket> master;
     private final Optional<RuntimeApplier> applier;
-    private final Commands commands;
+    private final ProcessRunner commands;
     private final Consumer<Outcome> listener;
     private final Duration limit;
     private final Ticker ticks;
@@ -66,7 +66,7 @@ public final class HaproxyReload implements Reload {
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
             Optional<RuntimeApplier> applier,
-            Commands commands,
+            ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit) {
         this(runtime, master, applier, commands, listener, limit, Ticker.SYSTEM);
@@ -77,7 +77,7 @@ public final class HaproxyReload implements Reload {
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
             Optional<RuntimeApplier> applier,
-            Commands commands,
+            ProcessRunner commands,
             Consumer<Outcome> listener,
             Duration limit,
             Ticker ticks) {
@@ -169,7 +169,7 @@ public final class HaproxyReload implements Reload {
         return runtime.isEmpty()
                 && (master.isPresent()
                         || templates.stream()
-                                .anyMatch(template -> Proxy.of(template) == Proxy.HAPROXY
+                                .anyMatch(template -> ProxyKind.of(template) == ProxyKind.HAPROXY
                                         && !template.reload().isEmpty()));
     }
 
@@ -251,14 +251,14 @@ public final class HaproxyReload implements Reload {
     private Optional<String> runCommand(List<String> command) throws ReloadFailedException {
         String name = name(command);
         return switch (commands.run(command, Map.of(), COMMAND_LIMIT)) {
-            case Commands.Result.Ended ended when ended.exit() == 0 -> Optional.empty();
-            case Commands.Result.Ended ended ->
+            case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> Optional.empty();
+            case ProcessRunner.Result.Ended ended ->
                 Optional.of(name + " ended with " + ended.exit() + ": " + ended.lastLine());
-            case Commands.Result.TimedOut timedOut ->
+            case ProcessRunner.Result.TimedOut timedOut ->
                 Optional.of(name + " did not end within " + seconds(timedOut.limit()) + " and was killed");
-            case Commands.Result.NotStarted not ->
+            case ProcessRunner.Result.NotStarted not ->
                 throw new ReloadFailedException(name + " does not start: " + not.reason());
-            case Commands.Result.Stopped stopped ->
+            case ProcessRunner.Result.Stopped stopped ->
                 throw new ReloadFailedException(name + " was ended, since Outrider is stopping");
         };
     }

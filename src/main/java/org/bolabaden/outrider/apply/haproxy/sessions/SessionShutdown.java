@@ -24,7 +24,7 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     private final PrimarySwitchListener listener;
     private final Clock clock;
     private final Ticker ticks;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final Object lock = new Object();
     private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
     // The changes of primary that are not reported yet, at most one for each service. Guarded by the lock.
@@ -82,7 +82,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         this.events = events;
         this.listener = listener;
         this.clock = clock;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "haproxy-sessions",
                 LONGEST_TURN,
                 SessionShutdownSchedule.SWEEP,
@@ -247,7 +247,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 }

@@ -34,7 +34,7 @@ import org.bolabaden.outrider.support.cause.Condition;
 public final class BackendDifferences {
     private static final int MAX_LINES = 10;
 
-    private final Comparison compared;
+    private final ReconciliationSnapshot compared;
     private final Set<String> steered;
     private final Map<String, List<ServerState>> members;
     // The servers of the backends that no service has, by address and port.
@@ -42,7 +42,7 @@ public final class BackendDifferences {
 
     private record Difference(String found, String remedy) {}
 
-    private BackendDifferences(Comparison compared) {
+    private BackendDifferences(ReconciliationSnapshot compared) {
         this.compared = compared;
         this.members = compared.actual().byBackend();
         this.steered = new HashSet<>(compared.mapping().backends().values());
@@ -56,7 +56,7 @@ public final class BackendDifferences {
     }
 
     /** Returns one note for each service that differs. */
-    public static Stream<Cause> of(Comparison compared, Instant now) {
+    public static Stream<Cause> of(ReconciliationSnapshot compared, Instant now) {
         if (compared.handWritten().findAny().isEmpty()) {
             return Stream.empty();
         }

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.plan.ServerPlan;
 public record DryRunChanges(Map<String, String> removed, Map<String, String> lowered) {
     public static final DryRunChanges NONE = new DryRunChanges(Map.of(), Map.of());
 
-    static DryRunChanges of(List<Command> due, Comparison compared) {
+    static DryRunChanges of(List<Command> due, ReconciliationSnapshot compared) {
         if (due.isEmpty()) {
             return NONE;
         }

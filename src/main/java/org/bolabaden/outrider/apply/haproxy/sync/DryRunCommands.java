@@ -31,7 +31,7 @@ public final class DryRunCommands {
     }
 
     /** Takes the commands that are due. They stay due, so each kind is reported once for a server, until it is no longer needed. */
-    void take(List<Command> due, Comparison compared) {
+    void take(List<Command> due, ReconciliationSnapshot compared) {
         Set<List<Object>> now = new HashSet<>();
         Map<ServerRef, DesiredState.Server> servers =
                 due.isEmpty() ? Map.of() : compared.desired().byRef();

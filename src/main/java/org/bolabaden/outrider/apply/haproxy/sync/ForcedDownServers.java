@@ -16,7 +16,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -84,7 +84,7 @@ final class ForcedDownServers {
 
     private void follow(DesiredState.Server server, ServerState now, boolean exclusive, OwnServerChanges changes) {
         ServerRef ref = server.ref();
-        OwnChange change = changes.of(ref);
+        OwnServerChange change = changes.of(ref);
         boolean out = server.admin() == Admin.MAINT;
         if (server.ready()
                 && change.down()

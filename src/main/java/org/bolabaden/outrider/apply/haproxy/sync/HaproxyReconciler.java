@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
 import org.bolabaden.outrider.apply.haproxy.desired.DesiredState;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckInference;
 import org.bolabaden.outrider.apply.haproxy.desired.HaproxyCheckTimings;
-import org.bolabaden.outrider.apply.haproxy.desired.OneAtATimeBackends;
+import org.bolabaden.outrider.apply.haproxy.desired.ActivePassiveBackends;
 import org.bolabaden.outrider.apply.haproxy.desired.PlanTranslator;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.apply.haproxy.desired.SinglePrimaryBackends;
@@ -69,7 +69,7 @@ final class HaproxyReconciler {
     private List<String> steered = List.of();
     private long delivered;
     private boolean refused;
-    private volatile @Nullable Comparison comparison;
+    private volatile @Nullable ReconciliationSnapshot comparison;
 
     HaproxyReconciler(
             RuntimeSocket socket,
@@ -105,7 +105,7 @@ final class HaproxyReconciler {
     }
 
     /** Returns the result of the last sync. Any thread may call it. */
-    Optional<Comparison> comparison() {
+    Optional<ReconciliationSnapshot> comparison() {
         return Optional.ofNullable(comparison);
     }
 
@@ -208,7 +208,7 @@ final class HaproxyReconciler {
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired, changed.userFiles());
         // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
-        primaryListener.wanted(exclusive.and(OneAtATimeBackends.of(plan)));
+        primaryListener.wanted(exclusive.and(ActivePassiveBackends.of(plan)));
         sender.beginCount();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;
@@ -220,7 +220,7 @@ final class HaproxyReconciler {
     Outcome observe(Plan plan, DryRunCommands withheld) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
-        Comparison compared = new Comparison(
+        ReconciliationSnapshot compared = new ReconciliationSnapshot(
                 plan, binding(), desired, found, Set.of(), Map.of(), written, changed.weightedByOthers(desired, found));
         withheld.take(todo(plan, desired, found), compared);
         comparison = compared;
@@ -289,14 +289,14 @@ final class HaproxyReconciler {
     }
 
     /** Leaves HAProxy the commands for Outrider's end, and collects what the status compares. */
-    private Comparison settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
+    private ReconciliationSnapshot settled(Plan plan, DesiredState desired, ActualState state) throws IOException {
         List<Command> resets = changed.weightResets(state);
         Set<Command> lasting = new HashSet<>(atOurEnd.leave(
                 Stream.concat(holds.handBack().stream(), resets.stream()).toList(), state));
         // Weights that outlast a kill keep no server out, and the next start undoes them.
         resets.forEach(lasting::remove);
         boolean handWritten = desired.pools().stream().anyMatch(DesiredState.Pool::handWritten);
-        return new Comparison(
+        return new ReconciliationSnapshot(
                 plan,
                 binding(),
                 desired,

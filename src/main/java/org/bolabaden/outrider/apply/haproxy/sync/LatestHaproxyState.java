@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.bolabaden.outrider.apply.haproxy.desired.ServerMapping;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.EffectiveBackends;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
 /** What was last read of HAProxy. The applier's thread writes it, and any thread may ask without delaying that one. */
 public final class LatestHaproxyState {
     /** The last reading of HAProxy; empty if there was none, or HAProxy is gone. */
-    private final Published<Optional<HaproxyStats>> read = new Published<>(
+    private final ObservableValue<Optional<HaproxyStats>> read = new ObservableValue<>(
             Optional.empty(),
             (before, next) -> !before.map(HaproxyStats::activity).equals(next.map(HaproxyStats::activity)));
 

@@ -24,12 +24,12 @@ final class LeftoverChanges {
      * Returns the changed servers that Outrider no longer steers. A backend that is listed but not matched keeps its
      * changes, because its name may not have been looked up yet.
      */
-    static Map<ServerRef, OwnChange> find(
-            Map<ServerRef, OwnChange> changes, Plan plan, DesiredState desired, ServerMapping mapping) {
+    static Map<ServerRef, OwnServerChange> find(
+            Map<ServerRef, OwnServerChange> changes, Plan plan, DesiredState desired, ServerMapping mapping) {
         if (changes.isEmpty()) {
             return changes;
         }
-        Map<ServerRef, OwnChange> left = new HashMap<>(changes);
+        Map<ServerRef, OwnServerChange> left = new HashMap<>(changes);
         for (DesiredState.Pool pool : desired.pools()) {
             pool.servers().forEach(server -> left.remove(server.ref()));
             pool.surplus().forEach(left::remove);
@@ -48,7 +48,7 @@ final class LeftoverChanges {
     }
 
     /** Returns the commands that make the server what haproxy.cfg and the operator have made it. */
-    static List<Command> undo(OwnChange change, ServerState now) {
+    static List<Command> undo(OwnServerChange change, ServerState now) {
         List<Command> commands = new ArrayList<>();
         if (change.weight().equals(Optional.of(now.weight()))) {
             commands.add(new Command.SetFullWeight(now.ref(), true));

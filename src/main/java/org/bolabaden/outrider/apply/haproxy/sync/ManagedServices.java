@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
@@ -32,7 +32,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
      *
      * @param unrendered the sections whose services reach no proxy by a template
      */
-    public static ManagedServices of(Comparison compared, Set<Section> unrendered) {
+    public static ManagedServices of(ReconciliationSnapshot compared, Set<Section> unrendered) {
         Set<ServiceName> handWritten = compared.handWritten()
                 .map(pool -> pool.servers().getFirst().backend().service())
                 .collect(Collectors.toSet());

@@ -20,7 +20,7 @@ final class OperatorWeights {
 
     private OperatorWeights() {}
 
-    static Optional<Cause> note(DesiredState.Pool pool, Comparison compared, Instant now) {
+    static Optional<Cause> note(DesiredState.Pool pool, ReconciliationSnapshot compared, Instant now) {
         Map<ServerRef, Weight> wanted = new LinkedHashMap<>();
         pool.servers().forEach(server -> wanted.put(server.ref(), server.weight()));
         wanted.putAll(pool.unlisted());

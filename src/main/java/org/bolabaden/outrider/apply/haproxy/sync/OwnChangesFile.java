@@ -33,12 +33,12 @@ final class OwnChangesFile implements AutoCloseable {
     private final EventSink events;
     private final StateWriter writer;
     private final BackgroundWriter disk = new BackgroundWriter("haproxy-changes-file");
-    private @Nullable Map<ServerRef, OwnChange> saved;
+    private @Nullable Map<ServerRef, OwnServerChange> saved;
 
     @RegisterForReflection
     private record Stored(@JsonSetter(nulls = Nulls.FAIL) List<Line> servers) implements JsonRecord {
-        Map<ServerRef, OwnChange> changes() {
-            Map<ServerRef, OwnChange> changes = new HashMap<>();
+        Map<ServerRef, OwnServerChange> changes() {
+            Map<ServerRef, OwnServerChange> changes = new HashMap<>();
             servers.forEach(line -> changes.put(new ServerRef(line.backend(), line.server()), line.change()));
             return changes;
         }
@@ -48,15 +48,15 @@ final class OwnChangesFile implements AutoCloseable {
     private record Line(
             String backend, String server, String owner, String state, Optional<Integer> weight, boolean down)
             implements JsonRecord {
-        static Line of(ServerRef ref, OwnChange change) {
+        static Line of(ServerRef ref, OwnServerChange change) {
             return new Line(
                     ref.backend(), ref.server(), change.owner(), change.admin().word(), change.weight(), change.down());
         }
 
-        OwnChange change() {
+        OwnServerChange change() {
             Admin admin = LowerCaseEnum.of(Admin.values(), state)
                     .orElseThrow(() -> new IllegalArgumentException("a state is not ready, drain or maint"));
-            return new OwnChange(owner, admin, weight, down);
+            return new OwnServerChange(owner, admin, weight, down);
         }
     }
 
@@ -68,7 +68,7 @@ final class OwnChangesFile implements AutoCloseable {
     }
 
     /** Returns the changes of the previous process; empty if there is no intact file. */
-    Optional<Map<ServerRef, OwnChange>> read() {
+    Optional<Map<ServerRef, OwnServerChange>> read() {
         try {
             saved = FILE.read(path, Stored::changes).orElse(null);
         } catch (IOException damaged) {
@@ -80,7 +80,7 @@ final class OwnChangesFile implements AutoCloseable {
     }
 
     /** Has the changes written, unless the file has them already. Never blocks. */
-    void save(Map<ServerRef, OwnChange> changes) {
+    void save(Map<ServerRef, OwnServerChange> changes) {
         if (changes.equals(saved == null ? Map.of() : saved) && !writer.isBehind()) {
             return;
         }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.Command;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
  */
 final class OwnServerChanges {
     private final boolean rendersFiles;
-    private final Map<ServerRef, OwnChange> changes = new HashMap<>();
+    private final Map<ServerRef, OwnServerChange> changes = new HashMap<>();
     // The servers in maintenance at a start without a record. Earlier releases kept replicas there, and saved nothing.
     private final Set<ServerRef> unexplained = new HashSet<>();
     private UserHaproxyConfig userFiles = UserHaproxyConfig.NONE;
@@ -55,12 +55,12 @@ final class OwnServerChanges {
         userFiles = files;
     }
 
-    OwnChange of(ServerRef server) {
-        return changes.getOrDefault(server, OwnChange.NONE);
+    OwnServerChange of(ServerRef server) {
+        return changes.getOrDefault(server, OwnServerChange.NONE);
     }
 
-    private void change(ServerRef server, UnaryOperator<OwnChange> how) {
-        OwnChange next = how.apply(of(server));
+    private void change(ServerRef server, UnaryOperator<OwnServerChange> how) {
+        OwnServerChange next = how.apply(of(server));
         if (next.isNothing()) {
             changes.remove(server);
         } else {
@@ -69,14 +69,14 @@ final class OwnServerChanges {
     }
 
     /** Returns the changes to the servers of hand-written backends. */
-    Map<ServerRef, OwnChange> handWritten() {
+    Map<ServerRef, OwnServerChange> handWritten() {
         return changes.entrySet().stream()
                 .filter(one -> !one.getValue().owner().isEmpty())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** Takes over the record of the previous process, at the first reading of HAProxy. */
-    void restore(Optional<Map<ServerRef, OwnChange>> saved, ActualState found) {
+    void restore(Optional<Map<ServerRef, OwnServerChange>> saved, ActualState found) {
         saved.ifPresentOrElse(
                 changes::putAll,
                 () -> found.servers().values().stream()
@@ -95,7 +95,7 @@ final class OwnServerChanges {
             case Command.SetFullWeight set -> before.withWeight(set.full() ? Optional.empty() : Optional.of(0));
             case Command.HealthDown _ -> before.withDown(true);
             case Command.HealthUp _ -> before.withDown(false);
-            case Command.DeleteServer _ -> OwnChange.NONE;
+            case Command.DeleteServer _ -> OwnServerChange.NONE;
             default -> before;
         });
     }
@@ -103,7 +103,7 @@ final class OwnServerChanges {
     /** Forgets the changes that a full reading of HAProxy no longer shows. */
     void observe(ActualState actual) {
         for (ServerRef ref : List.copyOf(changes.keySet())) {
-            change(ref, before -> actual.server(ref).map(before::stillIn).orElse(OwnChange.NONE));
+            change(ref, before -> actual.server(ref).map(before::stillIn).orElse(OwnServerChange.NONE));
         }
     }
 

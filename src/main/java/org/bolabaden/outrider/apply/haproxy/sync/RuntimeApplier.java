@@ -18,7 +18,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.TrackedFault;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +42,9 @@ public final class RuntimeApplier implements Stage {
     private final HaproxyReconciler stateSync;
     private final SocketAccess access;
     private final TrackedFault unreachable;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final LatestHaproxyState reading = new LatestHaproxyState();
-    private final WorkerWatch workerWatch = new WorkerWatch(this::wake);
+    private final WorkerChangeTracker workerWatch = new WorkerChangeTracker(this::wake);
     private final SharedHaproxyPoll sharedReading = new SharedHaproxyPoll(this::wake);
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
@@ -106,7 +106,7 @@ public final class RuntimeApplier implements Stage {
                 new HaproxyReconciler(socket, configuration, earlier, events, listener, primaryListener, ticks);
         this.access = new SocketAccess(socket);
         this.unreachable = new TrackedFault(events);
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "haproxy-applier",
                 LONGEST_TURN,
                 Duration.ofNanos(HaproxyPollSchedule.FULL_PASS),
@@ -120,7 +120,7 @@ public final class RuntimeApplier implements Stage {
     }
 
     /** Returns the last plan with HAProxy's state after it; empty before the first plan, or if HAProxy is gone. */
-    public Optional<Comparison> comparison() {
+    public Optional<ReconciliationSnapshot> comparison() {
         return reading.exists() ? stateSync.comparison() : Optional.empty();
     }
 
@@ -153,7 +153,7 @@ public final class RuntimeApplier implements Stage {
         return reading;
     }
 
-    public WorkerWatch workerWatch() {
+    public WorkerChangeTracker workerWatch() {
         return workerWatch;
     }
 
@@ -405,7 +405,7 @@ public final class RuntimeApplier implements Stage {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.apply.haproxy.socket.Command.HealthUp;
 import org.bolabaden.outrider.apply.haproxy.socket.Command.SetState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerState;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**

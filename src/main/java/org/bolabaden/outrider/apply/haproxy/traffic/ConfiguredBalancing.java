@@ -9,21 +9,21 @@ import org.bolabaden.outrider.apply.haproxy.desired.UserBackendWeights;
 import org.bolabaden.outrider.apply.haproxy.desired.UserHaproxyConfig;
 import org.bolabaden.outrider.apply.haproxy.socket.ProxyStats;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
-import org.bolabaden.outrider.apply.haproxy.sync.Comparison;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 
 /** Tells how haproxy.cfg spreads a service's requests. Pure. */
 public final class ConfiguredBalancing {
     private ConfiguredBalancing() {}
 
-    public static Balancing of(Service service, Comparison read) {
+    public static PoolBalancingConfig of(Service service, ReconciliationSnapshot read) {
         String name = read.mapping().backends().getOrDefault(service.name(), "");
         ProxyStats row = read.actual().backendStats().get(name);
         if (row == null) {
-            return Balancing.BY_REGISTRY;
+            return PoolBalancingConfig.BY_REGISTRY;
         }
         UserHaproxyConfig written = read.checks().files();
         ConfiguredServers lines = written.backends().get(name);
@@ -43,6 +43,6 @@ public final class ConfiguredBalancing {
                 service.backends().stream().map(Backend::weight).distinct().count() > 1;
         boolean fixed = !UserBackendWeights.spreads(row.algorithm())
                 || read.weightedByOthers().contains(name);
-        return new Balancing(fixed, byRegistry ? Map.of() : weights, dedicated);
+        return new PoolBalancingConfig(fixed, byRegistry ? Map.of() : weights, dedicated);
     }
 }

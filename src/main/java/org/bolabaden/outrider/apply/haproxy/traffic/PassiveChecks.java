@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
@@ -47,7 +47,7 @@ public final class PassiveChecks implements Stage {
     private final ServerResponses responses;
     private final PassiveCheckLimit limit = new PassiveCheckLimit();
     private final DryRunObserver observer = new DryRunObserver();
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private Map<String, ServerCounters> before = Map.of();
     private int unmoved;
     private long pause = SHORTEST_PAUSE;
@@ -63,7 +63,7 @@ public final class PassiveChecks implements Stage {
         this.applier = applier;
         this.listener = listener;
         this.responses = new ServerResponses(listener);
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "haproxy-passive-checks",
                 LONGEST_TURN,
                 Duration.ofNanos(LONGEST_PAUSE),
@@ -135,7 +135,7 @@ public final class PassiveChecks implements Stage {
     }
 
     @Override
-    public List<Worker> workers() {
+    public List<PeriodicWorker> workers() {
         return List.of(worker);
     }
 }

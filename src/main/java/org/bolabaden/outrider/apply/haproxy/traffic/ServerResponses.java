@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** Adds up what each backend's visitors got, from successive readings of HAProxy's counters. One thread writes, and any may read. */
 final class ServerResponses {
     private final TrafficListener listener;
-    private final Published<Optional<Map<BackendId, ResponseCounts>>> counts = new Published<>(Optional.empty());
+    private final ObservableValue<Optional<Map<BackendId, ResponseCounts>>> counts = new ObservableValue<>(Optional.empty());
     private Map<String, ResponseCounts> byServer = Map.of();
     private final RedispatchedFailures redispatched = new RedispatchedFailures();
     private Instant lastAt = Instant.EPOCH;

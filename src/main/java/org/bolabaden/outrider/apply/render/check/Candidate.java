@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.check;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /**
  * A newly rendered text that may replace a proxy's configuration file, once every check has passed it.
@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.settings.Proxy;
  */
 public record Candidate(Template template, Path file, String text) {
     /** The program that will read this candidate. */
-    public Proxy proxy() {
-        return Proxy.of(template);
+    public ProxyKind proxy() {
+        return ProxyKind.of(template);
     }
 
     /**

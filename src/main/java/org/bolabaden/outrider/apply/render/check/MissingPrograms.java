@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /** Finds {@code validate} and {@code reload} commands whose program is not on this machine, before they are needed. */
 public final class MissingPrograms {
@@ -24,7 +24,7 @@ public final class MissingPrograms {
         List<String> lines = new ArrayList<>();
         for (Template template : templates) {
             look("validate", template, template.validate(), path).ifPresent(lines::add);
-            if (Proxy.of(template) != Proxy.TRAEFIK) {
+            if (ProxyKind.of(template) != ProxyKind.TRAEFIK) {
                 look("reload", template, template.reload(), path).ifPresent(lines::add);
             }
         }
@@ -34,7 +34,7 @@ public final class MissingPrograms {
     /** Returns one line for each reload command of a file for Traefik that is sure to fail. Such a file is served anyway. */
     public static List<String> ofTraefik(List<Template> templates, String path) {
         return templates.stream()
-                .filter(template -> Proxy.of(template) == Proxy.TRAEFIK
+                .filter(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK
                         && !template.reload().isEmpty())
                 .filter(template -> !isHere(template.reload().getFirst(), path))
                 .map(template -> "the reload program of " + template.output() + " is not on this machine: '"

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Runs the user's {@code validate} command on a candidate.
  *
  * @param limit the time after which the command is killed
  */
-public record ValidateCommand(Commands commands, Duration limit) {
+public record ValidateCommand(ProcessRunner commands, Duration limit) {
     /** Starts the command on a thread of its own. The candidate's file must stay until the result is there. */
     public CompletableFuture<ValidateResult> begin(Candidate candidate) {
         if (candidate.template().validate().isEmpty()) {
@@ -33,18 +33,18 @@ public record ValidateCommand(Commands commands, Duration limit) {
                 "OUTRIDER_OUTPUT", template.output().toString());
         String name = "validate (" + MissingPrograms.program(template.validate()) + ")";
         return switch (commands.run(words(template, candidate.file()), environment, limit)) {
-            case Commands.Result.Ended ended when ended.exit() == 0 -> new ValidateResult.Passed();
-            case Commands.Result.Ended ended ->
+            case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> new ValidateResult.Passed();
+            case ProcessRunner.Result.Ended ended ->
                 new ValidateResult.Refused(
                         problemLines(name + " ended with " + ended.exit(), ended.output(), candidate));
-            case Commands.Result.TimedOut late ->
+            case ProcessRunner.Result.TimedOut late ->
                 new ValidateResult.Hung(problemLines(
                         name + " did not end within " + late.limit().toMillis() / 1e3 + " s and was killed",
                         late.output(),
                         candidate));
-            case Commands.Result.NotStarted not ->
+            case ProcessRunner.Result.NotStarted not ->
                 new ValidateResult.Refused(List.of(name + " cannot be started: " + reason(template.validate(), not)));
-            case Commands.Result.Stopped stopped -> new ValidateResult.Unknown();
+            case ProcessRunner.Result.Stopped stopped -> new ValidateResult.Unknown();
         };
     }
 
@@ -52,7 +52,7 @@ public record ValidateCommand(Commands commands, Duration limit) {
      * Returns Java's reason why a command did not start. That reason repeats the program, which is shortened as in
      * other messages.
      */
-    public static String reason(List<String> words, Commands.Result.NotStarted not) {
+    public static String reason(List<String> words, ProcessRunner.Result.NotStarted not) {
         return not.reason().replace(words.getFirst(), MissingPrograms.program(words));
     }
 

@@ -54,7 +54,7 @@ final class RenderBudget {
         Duration left = limits.time().minusNanos(ThreadTime.nanos() - start);
         nextLook = Deadline.after(left);
         if (!left.isPositive()) {
-            throw new RunawayException(
+            throw new RenderLimitException(
                     at, "rendering takes longer than " + limits.seconds() + ", the limit; check the template's loops");
         }
     }
@@ -63,7 +63,7 @@ final class RenderBudget {
     ResultNode nested(Origin at, Supplier<CompletionStage<ResultNode>> section) {
         step(at);
         if (depth == DEEPEST) {
-            throw new RunawayException(
+            throw new RenderLimitException(
                     at, "templates include each other more than " + DEEPEST + " levels deep; does one include itself?");
         }
         depth++;
@@ -94,7 +94,7 @@ final class RenderBudget {
 
     void hold(Origin at, long bytes) {
         if (bytes > limits.bytes()) {
-            throw new RunawayException(
+            throw new RenderLimitException(
                     at, "the rendered text exceeds " + limits.size() + ", the limit; check the template's loops");
         }
         held = bytes;
@@ -104,7 +104,7 @@ final class RenderBudget {
     void make(Origin at, long characters) {
         made += characters;
         if (made > 2L * limits.bytes()) {
-            throw new RunawayException(
+            throw new RenderLimitException(
                     at,
                     "the strings that the template builds exceed twice " + limits.size()
                             + ", expected fewer or shorter ones");

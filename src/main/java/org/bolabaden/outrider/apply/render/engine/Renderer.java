@@ -18,7 +18,7 @@ import org.bolabaden.outrider.apply.render.model.TemplateModel;
 import org.bolabaden.outrider.apply.render.text.ErrorText;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.support.files.FileContent;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * Renders the built-in templates and the user's own, which are read anew each time.
@@ -134,7 +134,7 @@ public final class Renderer {
                     .toString();
         } catch (NoSuchFileException missing) {
             String likely = likelyBuiltin(Path.of(input));
-            throw new TemplateException(QuotableText.missing(Path.of(input))
+            throw new TemplateException(ConfigExcerptRedactor.missing(Path.of(input))
                     + ": no such file, expected a template; write 'input: builtin:" + likely
                     + "' in watcher.yaml, or save what 'outrider template " + likely + "' prints as this file");
         } catch (CharacterCodingException binary) {

@@ -32,7 +32,7 @@ record StringSizeGuard(ValueResolver methods, RenderLimits limits, RenderBudget 
                 : String.valueOf(argument).length();
         long length = call.getBase().toString().length();
         if ((call.getName().equals("concat") ? length + size : length * size) > limits.bytes()) {
-            throw new RunawayException(
+            throw new RenderLimitException(
                     last.getOrigin(),
                     call.getName() + " needs more memory than there is, expected a text of at most " + limits.size());
         }

@@ -34,7 +34,7 @@ record TemplateErrorText(TemplateFiles files, UnresolvedNameTracker misses, Prog
                         .filter(Origin::hasNonGeneratedTemplateId)
                         .or(() -> before);
             }
-            runaway |= next instanceof RunawayException || next instanceof VirtualMachineError;
+            runaway |= next instanceof RenderLimitException || next instanceof VirtualMachineError;
         }
         return new TemplateException(
                 origin.map(this::place).orElse(input + ": ") + PrintableText.line(said.shown(describe(cause)), LONGEST),

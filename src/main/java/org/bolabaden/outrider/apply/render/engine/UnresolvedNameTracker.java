@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import org.bolabaden.outrider.apply.render.model.TemplateModel;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,7 @@ final class UnresolvedNameTracker implements ValueResolver {
     }
 
     private String hint(String all, List<String> names) {
-        Optional<String> near = NearestName.of(name, names);
+        Optional<String> near = SpellingSuggester.of(name, names);
         if (near.isPresent()) {
             return "; did you mean `" + near.get() + "`?";
         }

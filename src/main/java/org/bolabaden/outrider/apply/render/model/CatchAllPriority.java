@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.apply.render.model;
 
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.plan.Plan;
 
 /** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
@@ -18,8 +18,8 @@ final class CatchAllPriority {
         IntStream passing = plan.services().values().stream()
                 .flatMap(service -> service.service().route().stream())
                 .flatMap(route -> route.variants().stream())
-                .mapToInt(RouteVariant::priority);
-        IntStream refusing = plan.forwarding().closed().stream().mapToInt(Forwarding.Closed::priority);
+                .mapToInt(EntryPointForwarding::priority);
+        IntStream refusing = plan.forwarding().closed().stream().mapToInt(NodeForwardingConfig.Closed::priority);
         int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
         return lowest > USUAL ? USUAL : BELOW_LABELS;
     }

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPointTls;
 import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
@@ -55,7 +55,7 @@ record CatchAllReach(boolean any, String except) {
                                 .map(DiscoveredRoute::host),
                         plan.forwarding().closed().stream()
                                 .filter(one -> one.tlsOptions().isPresent())
-                                .map(Forwarding.Closed::host))
+                                .map(NodeForwardingConfig.Closed::host))
                 .map(ClaimedHost::text);
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 
 /**
  * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
@@ -131,7 +131,7 @@ public record EdgeRouter(
      * node's address for the visitor's; 0 if there is no such router.
      */
     public int guard() {
-        return rules.guard().map(RouteVariant.Guard::priority).orElse(0);
+        return rules.guard().map(EntryPointForwarding.Guard::priority).orElse(0);
     }
 
     /**

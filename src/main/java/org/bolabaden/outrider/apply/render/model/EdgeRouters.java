@@ -13,16 +13,16 @@ import java.util.stream.Gatherers;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -31,10 +31,10 @@ final class EdgeRouters {
     private static final int FEW = 100;
     private static final int NAMES_IN_A_ROUTER = 50;
 
-    private final Forwarding forwarding;
+    private final NodeForwardingConfig forwarding;
     private final NodeSettings.Traefik settings;
     private final Set<String> takenNames;
-    private final RuleForms forms;
+    private final RuleFormSelector forms;
     private final GoneNames gone;
 
     private EdgeRouters(Plan plan, NodeSettings.Traefik settings, TraefikRouters beside) {
@@ -87,7 +87,7 @@ final class EdgeRouters {
      * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
      * drained route keeps its own router, since Outrider looks that up by name to confirm the drain.
      */
-    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant) {
         return route.rule().equals("Host(`" + route.host() + "`)")
                 && !variant.terms().matter()
                 && variant.guard().isEmpty()
@@ -97,7 +97,7 @@ final class EdgeRouters {
                 && !plan.options().countedApart()
                 && !plan.options().shared()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
-                && (variant.hopKind() != RouteVariant.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
+                && (variant.hopKind() != EntryPointForwarding.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
     }
 
     /**
@@ -124,7 +124,7 @@ final class EdgeRouters {
      * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for visitors has
      * too.
      */
-    static String name(Service service, DiscoveredRoute route, RouteVariant variant) {
+    static String name(Service service, DiscoveredRoute route, EntryPointForwarding variant) {
         return service.name().value() + (variant.equals(route.variants().getFirst()) ? "" : ":http");
     }
 
@@ -132,15 +132,15 @@ final class EdgeRouters {
         return takenNames.contains(name) ? name + DiscoveredRoute.BESIDE_THE_USERS : name;
     }
 
-    private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
+    private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant) {
         return EdgeEntryPoint.of(variant.scheme(), route.here(), settings)
                 .map(entryPoint -> router(plan, route, variant, entryPoint));
     }
 
     private EdgeRouter router(
-            ServicePlan plan, DiscoveredRoute route, RouteVariant variant, EdgeEntryPoint entryPoint) {
+            ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant, EdgeEntryPoint entryPoint) {
         List<ServerPlan> others = others(plan, variant);
-        Optional<Forwarding.Listener> listener = variant.hopKind() == RouteVariant.HopKind.HEADERS
+        Optional<NodeForwardingConfig.Listener> listener = variant.hopKind() == EntryPointForwarding.HopKind.HEADERS
                         || hasLostAllCopies(plan)
                         || (isOutOfTurn(plan) && others.isEmpty())
                 ? Optional.empty()
@@ -155,7 +155,7 @@ final class EdgeRouters {
                         || (isOutOfTurn(plan) && plan.service().hasLocal()));
         boolean dead = areDead(others);
         boolean onlyHere = variant.edges().isEmpty() && !hasLostAllCopies(plan);
-        RuleForms.OfRoute tls =
+        RuleFormSelector.OfRoute tls =
                 forms.ofRoute(route.host(), variant, entryPoint, onlyHere, settings.certificateResolver());
         return new EdgeRouter(
                 untaken(name(plan.service(), route, variant)),
@@ -195,7 +195,7 @@ final class EdgeRouters {
      * routes can then share one router and one value.
      */
     private static String request(
-            Forwarding.Listener listener, ServicePlan plan, DiscoveredRoute route, RouteVariant variant, boolean dead) {
+            NodeForwardingConfig.Listener listener, ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant, boolean dead) {
         Service service = plan.service();
         String pool = service.name().value().equals(route.host().text())
                 ? HopBackendNames.byHost(variant.scheme())
@@ -252,7 +252,7 @@ final class EdgeRouters {
                 .orElse("");
     }
 
-    private static List<ServerPlan> others(ServicePlan plan, RouteVariant variant) {
+    private static List<ServerPlan> others(ServicePlan plan, EntryPointForwarding variant) {
         return plan.servers().stream()
                 .filter(server -> variant.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.is(Order.BLOCK))
@@ -293,7 +293,7 @@ final class EdgeRouters {
      * container. Of copies that take turns, that is the next one that stands by.
      */
     private static List<EdgeRouter.Place> places(
-            List<ServerPlan> others, DiscoveredRoute route, RouteVariant variant, boolean apart) {
+            List<ServerPlan> others, DiscoveredRoute route, EntryPointForwarding variant, boolean apart) {
         List<ServerPlan> up = others.stream().filter(EdgeRouters::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
                 ? others.stream().filter(server -> !server.is(Order.OMIT)).toList()

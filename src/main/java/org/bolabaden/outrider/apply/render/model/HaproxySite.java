@@ -30,7 +30,7 @@ final class HaproxySite {
         this.name = service.name().value();
     }
 
-    static SiteModel.ForHaproxy of(Service service, LoginFile users, String cookie) {
+    static SiteModel.ForHaproxy of(Service service, BasicAuthFile users, String cookie) {
         HaproxySite builder = new HaproxySite(service);
         Site site = service.site();
         boolean http = service.section() == Section.HTTP;
@@ -111,7 +111,7 @@ final class HaproxySite {
         rules.add("http-request redirect code 308 location " + to + " if " + when);
     }
 
-    private void login(LoginFile users) {
+    private void login(BasicAuthFile users) {
         StringBuilder list = new StringBuilder("userlist outrider:" + name);
         users.hashes()
                 .forEach((user, hash) -> list.append("\n  user ")
@@ -136,7 +136,7 @@ final class HaproxySite {
      */
     private void remove(Collection<String> headers) {
         headers.forEach(header -> rules.add(
-                "http-request del-header " + Quoting.haproxy(HeaderSpellings.regex(List.of(header))) + " -m reg"));
+                "http-request del-header " + Quoting.haproxy(HeaderNameVariants.regex(List.of(header))) + " -m reg"));
     }
 
     /**

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.files.Quoting;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -38,8 +38,8 @@ public record HopRules(
         String rule,
         List<String> except,
         List<String> hosts,
-        ClientAddressNeeds terms,
-        Optional<RouteVariant.Guard> guard,
+        ClientIpRequirements terms,
+        Optional<EntryPointForwarding.Guard> guard,
         List<String> peers,
         HopSecrets marks,
         Optional<HopSecret> inTurn) {
@@ -162,7 +162,7 @@ public record HopRules(
      * the sender's address. So the condition fails if X-Outrider-List announces a public address and Traefik sees a
      * private one, or announces a visitor's and Traefik sees a node's.
      */
-    private String accepted(ClientAddressNeeds wanted) {
+    private String accepted(ClientIpRequirements wanted) {
         List<String> notPublic = Stream.concat(
                         AddressRange.PRIVATE.stream(),
                         peers.stream()
@@ -179,7 +179,7 @@ public record HopRules(
                 .collect(Collectors.joining(" || ", "(", ")"));
     }
 
-    private String byHeaders(ClientAddressNeeds wanted) {
+    private String byHeaders(ClientIpRequirements wanted) {
         String ticket = wanted.ticket().isEmpty()
                 ? "!HeaderRegexp(`" + HopHeaders.LIST + "`, `.`)"
                 : header(HopHeaders.LIST, wanted.ticket());

@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
@@ -31,9 +31,9 @@ public record ShareRouter(int priority, String to, List<String> urls) {
         urls = List.copyOf(urls);
     }
 
-    static ShareRouter of(Forwarding forwarding, ServicePlan plan, DiscoveredRoute route, RouteVariant variant) {
+    static ShareRouter of(NodeForwardingConfig forwarding, ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant) {
         ServiceName service = plan.service().name();
-        Optional<Forwarding.Target> back = forwarding.wayBack(service, variant.scheme());
+        Optional<NodeForwardingConfig.Target> back = forwarding.wayBack(service, variant.scheme());
         if (back.isEmpty() || !plan.options().shared()) {
             return NONE;
         }
@@ -48,7 +48,7 @@ public record ShareRouter(int priority, String to, List<String> urls) {
             return NONE;
         }
         int priority = variant.above().orElseThrow();
-        if (variant.hopKind() == RouteVariant.HopKind.HEADERS) {
+        if (variant.hopKind() == EntryPointForwarding.HopKind.HEADERS) {
             Stream<URI> there = twins.stream()
                     .map(twin -> Objects.requireNonNull(
                             variant.edges().get(twin.backend().node())));

@@ -124,7 +124,7 @@ public record SiteModel(
     public record Secrets(List<String> hashes, List<String> headers) {
         private static final int END = 20;
 
-        static Secrets of(Site site, LoginFile users) {
+        static Secrets of(Site site, BasicAuthFile users) {
             return new Secrets(
                     users.hashes().values().stream()
                             .map(hash -> hash.substring(Math.max(0, hash.length() - END)))
@@ -139,14 +139,14 @@ public record SiteModel(
     /** A middleware of Traefik's, with its definition as one line of YAML. */
     public record Middleware(String name, String definition) {}
 
-    static SiteModel of(Service service, NodeSettings settings, Map<Path, LoginFile> logins) {
+    static SiteModel of(Service service, NodeSettings settings, Map<Path, BasicAuthFile> logins) {
         Site site = service.site();
         if (site.equals(Site.PLAIN)
                 && service.wire().equals(WireProtocol.PLAIN)
                 && service.aliases().stream().noneMatch(alias -> alias.contains("*"))) {
             return PLAIN;
         }
-        LoginFile users = site.access().users().map(logins::get).orElse(LoginFile.NOBODY);
+        BasicAuthFile users = site.access().users().map(logins::get).orElse(BasicAuthFile.NOBODY);
         String cookie = site.sticky()
                 ? "outrider_" + Integer.toHexString(service.name().value().hashCode())
                 : "";

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 
 /**
  * The router that keeps the visitors of a sticky route with their twin, on a node whose own twin serves.
@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 public record StickyRouter(int priority, String ownCookie, String to) {
     static final StickyRouter NONE = new StickyRouter(0, "", "");
 
-    static StickyRouter of(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteVariant variant) {
+    static StickyRouter of(NodeForwardingConfig.Listener listener, Service service, DiscoveredRoute route, EntryPointForwarding variant) {
         if (!isNeeded(route, variant) || variant.above().isEmpty()) {
             return NONE;
         }
@@ -33,7 +33,7 @@ public record StickyRouter(int priority, String ownCookie, String to) {
         return listener.own(variant.scheme())
                 .map(own -> new StickyRouter(
                         variant.above().getAsInt(),
-                        HopModels.cookieName(service, route, variant) + "=" + HopModels.cookieValue(own, route.http2()),
+                        HopModelFactory.cookieName(service, route, variant) + "=" + HopModelFactory.cookieValue(own, route.http2()),
                         HopBackendNames.request(
                                 listener.key(),
                                 meanwhile,
@@ -42,8 +42,8 @@ public record StickyRouter(int priority, String ownCookie, String to) {
     }
 
     /** Returns true if the route is sticky, and twins on other nodes may have sessions. */
-    static boolean isNeeded(DiscoveredRoute route, RouteVariant variant) {
-        return route.sticky() && !route.copies().takesTurns() && variant.hopKind() == RouteVariant.HopKind.PROXY_POOL;
+    static boolean isNeeded(DiscoveredRoute route, EntryPointForwarding variant) {
+        return route.sticky() && !route.copies().takesTurns() && variant.hopKind() == EntryPointForwarding.HopKind.PROXY_POOL;
     }
 
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */

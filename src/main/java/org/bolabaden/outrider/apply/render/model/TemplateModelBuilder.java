@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
@@ -37,7 +37,7 @@ public final class TemplateModelBuilder {
     private final Set<String> claimedHosts = new HashSet<>();
 
     private final TraefikRules rules;
-    private final Map<Path, LoginFile> logins;
+    private final Map<Path, BasicAuthFile> logins;
     private final LastServices last;
 
     /** The models of the services in the last plan. */
@@ -52,7 +52,7 @@ public final class TemplateModelBuilder {
             NodeSettings settings,
             TraefikRouters routers,
             TraefikRules rules,
-            Map<Path, LoginFile> logins,
+            Map<Path, BasicAuthFile> logins,
             LastServices last) {
         this.last = last;
         last.sites().begin(List.of(settings, logins));
@@ -92,7 +92,7 @@ public final class TemplateModelBuilder {
      */
     public static final class Kept {
         private final MemoizedResult<Map<List<Object>, TemplateModel>> made = new MemoizedResult<>();
-        private final Map<Proxy, LastServices> services = new ConcurrentHashMap<>();
+        private final Map<ProxyKind, LastServices> services = new ConcurrentHashMap<>();
     }
 
     public static Function<Template, TemplateModel> of(
@@ -101,7 +101,7 @@ public final class TemplateModelBuilder {
                 plan.services().values().stream().map(ServicePlan::service).toList();
         TraefikRouters routers = traefik.routers(settings, registryVersion, services);
         Optional<Template> first = settings.templates().stream()
-                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .findFirst();
         Map<List<Object>, TemplateModel> made =
                 kept.made.of(List.of(settings, registryVersion, plan, routers), ConcurrentHashMap::new);
@@ -111,7 +111,7 @@ public final class TemplateModelBuilder {
         }
         return template -> {
             boolean global = first.equals(Optional.of(template));
-            Map<Path, LoginFile> logins = LoginFile.readAll(services, Proxy.of(template));
+            Map<Path, BasicAuthFile> logins = BasicAuthFile.readAll(services, ProxyKind.of(template));
             return made.computeIfAbsent(
                     List.of(global, logins),
                     unmade -> of(
@@ -122,7 +122,7 @@ public final class TemplateModelBuilder {
                             global,
                             routers,
                             logins,
-                            kept.services.computeIfAbsent(Proxy.of(template), _ -> new LastServices())));
+                            kept.services.computeIfAbsent(ProxyKind.of(template), _ -> new LastServices())));
         };
     }
 
@@ -160,7 +160,7 @@ public final class TemplateModelBuilder {
             Plan plan,
             boolean global,
             TraefikRouters routers,
-            Map<Path, LoginFile> logins,
+            Map<Path, BasicAuthFile> logins,
             LastServices last) {
         TemplateModelBuilder models = new TemplateModelBuilder(
                 settings,
@@ -183,13 +183,13 @@ public final class TemplateModelBuilder {
                 version,
                 registryVersion,
                 settings.node().value(),
-                ProxyModels.haproxy(settings, plan, global),
-                ProxyModels.traefik(settings, routers, plan),
+                ProxyModelFactory.haproxy(settings, plan, global),
+                ProxyModelFactory.traefik(settings, routers, plan),
                 http,
                 tcp,
                 edges,
-                HopModels.of(plan, settings.traefik(), routers),
-                new MaintenanceModels(plan, settings, routers, models.rules, http).model());
+                HopModelFactory.of(plan, settings.traefik(), routers),
+                new MaintenanceModelFactory(plan, settings, routers, models.rules, http).model());
     }
 
     private static List<String> hosts(Service service) {
@@ -210,23 +210,23 @@ public final class TemplateModelBuilder {
                 ? directHost(service)
                 : "";
         SiteModel site = last.sites().of(service.name(), service, () -> SiteModel.of(service, settings, logins));
-        RoutersModel own = new RoutersModels(settings.traefik(), routers, rules).of(service, site, directHost);
+        RoutersModel own = new RoutersModelFactory(settings.traefik(), routers, rules).of(service, site, directHost);
         return last.models()
                 .of(service.name(), List.of(plan, directHost, site, own), () -> service(plan, directHost, site, own));
     }
 
     private static boolean isLocalFirst(Service service) {
-        return service.hasLocal() && !service.isExclusive() && !ServerModels.hasChosenCopy(service);
+        return service.hasLocal() && !service.isExclusive() && !ServerModelFactory.hasChosenCopy(service);
     }
 
     private static ServiceModel service(ServicePlan plan, String directHost, SiteModel site, RoutersModel routers) {
         Service service = plan.service();
         boolean primary = service.isExclusive();
         boolean localFirst = isLocalFirst(service) && !plan.options().shared();
-        List<ServerModel> servers = ServerModels.servers(plan, localFirst);
+        List<ServerModel> servers = ServerModelFactory.servers(plan, localFirst);
         List<PoolModel> pools = (plan.options().shared()
-                        ? ServerModels.sharedPools(service, servers)
-                        : ServerModels.pools(service, servers))
+                        ? ServerModelFactory.sharedPools(service, servers)
+                        : ServerModelFactory.pools(service, servers))
                 .stream()
                         .map(pool -> plan.options().byLoad() ? pool.spreadByLoad() : pool)
                         .map(pool -> plan.options().countedApart() ? pool.countedApart() : pool)

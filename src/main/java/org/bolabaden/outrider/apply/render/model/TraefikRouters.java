@@ -42,7 +42,7 @@ public record TraefikRouters(
         List<String> secureEntryPoints,
         Set<String> takenNames,
         Map<ServiceName, String> twins,
-        RuleForms forms) {
+        RuleFormSelector forms) {
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
@@ -65,7 +65,7 @@ public record TraefikRouters(
             List.of(),
             Set.of(),
             Map.of(),
-            RuleForms.UNKNOWN);
+            RuleFormSelector.UNKNOWN);
 
     public TraefikRouters {
         services = Map.copyOf(services);

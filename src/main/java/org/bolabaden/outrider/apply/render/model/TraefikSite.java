@@ -27,7 +27,7 @@ final class TraefikSite {
         this.service = service;
     }
 
-    static SiteModel.ForTraefik of(Service service, LoginFile users, NodeSettings.Traefik settings) {
+    static SiteModel.ForTraefik of(Service service, BasicAuthFile users, NodeSettings.Traefik settings) {
         TraefikSite builder = new TraefikSite(service);
         Site.Access access = service.site().access();
         Site.Changes changes = service.site().changes();
@@ -66,7 +66,7 @@ final class TraefikSite {
     }
 
     /** Returns the users for {@code basicAuth}. A file without logins gives one user whose hash matches no password. */
-    private static Stream<String> logins(LoginFile users) {
+    private static Stream<String> logins(BasicAuthFile users) {
         return users.hashes().isEmpty()
                 ? Stream.of("nobody:{SHA}!")
                 : users.hashes().entrySet().stream().map(login -> login.getKey() + ":" + login.getValue());
@@ -77,14 +77,14 @@ final class TraefikSite {
         String headers = auth.headers().isEmpty()
                 ? ""
                 : ", authResponseHeaders: " + list(auth.headers().stream()) + ", authResponseHeadersRegex: "
-                        + Quoting.yaml("(?i)" + HeaderSpellings.regex(auth.headers()));
+                        + Quoting.yaml("(?i)" + HeaderNameVariants.regex(auth.headers()));
         add(":forward", "forwardAuth", "address: " + Quoting.yaml(auth.url().toString()) + headers);
     }
 
     /** Adds the other spellings of these headers without a value, so that Traefik removes them. */
     private static Map<String, String> withoutOtherSpellings(Map<String, String> headers) {
         Map<String, String> all = new LinkedHashMap<>(headers);
-        headers.keySet().stream().flatMap(HeaderSpellings::others).forEach(other -> all.put(other, ""));
+        headers.keySet().stream().flatMap(HeaderNameVariants::others).forEach(other -> all.put(other, ""));
         return all;
     }
 

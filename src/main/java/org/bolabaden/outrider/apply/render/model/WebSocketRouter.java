@@ -2,9 +2,9 @@ package org.bolabaden.outrider.apply.render.model;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 
 /**
  * The router that hands the WebSockets for this node's own {@code one-at-a-time} copy to HAProxy, which can end them when the turn passes.
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.routes.RouteVariant;
 public record WebSocketRouter(int priority, String url, String to) {
     static final WebSocketRouter NONE = new WebSocketRouter(0, "", "");
 
-    static WebSocketRouter of(Forwarding forwarding, Service service, RouteVariant variant) {
+    static WebSocketRouter of(NodeForwardingConfig forwarding, Service service, EntryPointForwarding variant) {
         return forwarding
                 .listener()
                 .filter(listener -> service.copies().standsIn() && listener.leadsBack(variant))

@@ -84,12 +84,12 @@ public final class OutputStore {
         }
         Path home = home(output);
         try {
-            return RecordFile.read(home.resolve("record.json"));
+            return OutputRecordCodec.read(home.resolve("record.json"));
         } catch (NoSuchFileException first) {
-            return OutputRecord.NONE.history(RecordFile.historyWithout(home));
+            return OutputRecord.NONE.history(OutputRecordCodec.historyWithout(home));
         } catch (IOException unreadable) {
             refuse("state_unreadable", home.resolve("record.json"), unreadable);
-            return OutputRecord.NONE.history(RecordFile.historyWithout(home));
+            return OutputRecord.NONE.history(OutputRecordCodec.historyWithout(home));
         }
     }
 
@@ -110,7 +110,7 @@ public final class OutputStore {
         Path home = home(output);
         try {
             makeHome(home);
-            RecordFile.write(home.resolve("record.json"), output, record);
+            OutputRecordCodec.write(home.resolve("record.json"), output, record);
             unsaved.remove(output);
             savedInRound = true;
         } catch (IOException full) {

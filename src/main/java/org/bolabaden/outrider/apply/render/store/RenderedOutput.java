@@ -3,7 +3,7 @@ package org.bolabaden.outrider.apply.render.store;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /**
  * The text that a template renders from the present model.
@@ -18,15 +18,15 @@ public record RenderedOutput(Template template, String text, String fingerprint,
     }
 
     public RenderedOutput withoutSocket() {
-        return new RenderedOutput(template, text, fingerprint, structure, proxy() == Proxy.HAPROXY);
+        return new RenderedOutput(template, text, fingerprint, structure, proxy() == ProxyKind.HAPROXY);
     }
 
     public Path output() {
         return template.output();
     }
 
-    public Proxy proxy() {
-        return Proxy.of(template);
+    public ProxyKind proxy() {
+        return ProxyKind.of(template);
     }
 
     /**

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.apply.traefik.check;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.traefik.check.Value.Entry;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Entry;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** One parsed file of Traefik's file provider. */
 public record DynamicConfigFile(Path path, Table root) {
@@ -36,7 +36,7 @@ public record DynamicConfigFile(Path path, Table root) {
     }
 
     /** Returns the file's definitions of one kind, by name. */
-    Map<String, Entry> defined(Kind kind) {
+    Map<String, Entry> defined(ConfigElementKind kind) {
         return root.table(kind.section())
                 .flatMap(section -> section.table(kind.key()))
                 .map(Table::entries)

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.render.check.OutputCheck;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /**
  * Checks files for Traefik's file provider, since Traefik has no command that does. One file that Traefik cannot read
@@ -29,8 +29,8 @@ import org.bolabaden.outrider.fleet.traefik.model.Kind;
  * for the other files.
  */
 public final class DynamicConfigurationCheck implements OutputCheck {
-    private static final Set<Kind> UNIQUE = Set.of(
-            Kind.HTTP_ROUTER, Kind.HTTP_SERVICE, Kind.TCP_ROUTER, Kind.TCP_SERVICE, Kind.UDP_ROUTER, Kind.UDP_SERVICE);
+    private static final Set<ConfigElementKind> UNIQUE = Set.of(
+            ConfigElementKind.HTTP_ROUTER, ConfigElementKind.HTTP_SERVICE, ConfigElementKind.TCP_ROUTER, ConfigElementKind.TCP_SERVICE, ConfigElementKind.UDP_ROUTER, ConfigElementKind.UDP_SERVICE);
 
     private static final List<String> UNNAMED_TLS = List.of("certificates", "stores");
 
@@ -63,7 +63,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     @Override
     public List<String> problems(List<Candidate> candidates) {
         List<Candidate> ours = candidates.stream()
-                .filter(candidate -> candidate.proxy() == Proxy.TRAEFIK)
+                .filter(candidate -> candidate.proxy() == ProxyKind.TRAEFIK)
                 .toList();
         return ours.size() == 1 && ours.getFirst().template().isBuiltin()
                 ? ofBuiltIn(ours.getFirst())
@@ -160,7 +160,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             names.add("the output of its Go templates ('{{')");
         }
         DynamicConfigFile.read(Path.of(""), text, new FileFindings(Path.of(""))).ifPresent(file -> {
-            for (Kind kind : Kind.values()) {
+            for (ConfigElementKind kind : ConfigElementKind.values()) {
                 file.defined(kind).keySet().forEach(name -> names.add(kind.noun() + " '" + name + "'"));
             }
             file.root()
@@ -189,10 +189,10 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             FileFindings findings) {
         List<DynamicConfigFile> all = new ArrayList<>(List.of(file));
         all.addAll(siblings.files());
-        Definitions definitions = new Definitions(all, complete, named.get());
+        ProviderDefinitionIndex definitions = new ProviderDefinitionIndex(all, complete, named.get());
         HttpSectionCheck.check(file, definitions, parents(all), dialect, findings);
         TcpUdpSectionCheck.check(file, definitions, findings);
-        duplicates(file, new Definitions(siblings.files(), true), findings);
+        duplicates(file, new ProviderDefinitionIndex(siblings.files(), true), findings);
     }
 
     /** Returns the routers that other routers name as their parent. These need no service. */
@@ -200,14 +200,14 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         Set<String> parents = new HashSet<>();
         files.forEach(file -> HttpSectionCheck.each(
                 file,
-                Kind.HTTP_ROUTER,
+                ConfigElementKind.HTTP_ROUTER,
                 (name, line, router) -> router.scalars("parentRefs")
-                        .forEach(parent -> parents.add(Definitions.localName(parent.text())))));
+                        .forEach(parent -> parents.add(ProviderDefinitionIndex.localName(parent.text())))));
         return parents;
     }
 
-    private static void duplicates(DynamicConfigFile file, Definitions others, FileFindings findings) {
-        for (Kind kind : UNIQUE) {
+    private static void duplicates(DynamicConfigFile file, ProviderDefinitionIndex others, FileFindings findings) {
+        for (ConfigElementKind kind : UNIQUE) {
             file.defined(kind)
                     .forEach((name, entry) -> others.find(kind, name)
                             .ifPresent(other -> findings.add(

@@ -5,11 +5,11 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.apply.traefik.check.Value.Entry;
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Entry;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
@@ -23,12 +23,12 @@ final class HttpSectionCheck {
     private static final TraefikVersion ALL_STRATEGIES = new TraefikVersion(3, 6, 0);
     private static final Set<String> SCHEMES = Set.of("http", "https", "h2c");
 
-    private final Definitions definitions;
+    private final ProviderDefinitionIndex definitions;
     private final FileFindings findings;
     private final UndefinedReferenceCheck references;
     private final TraefikDialect dialect;
 
-    private HttpSectionCheck(Definitions definitions, TraefikDialect dialect, FileFindings findings) {
+    private HttpSectionCheck(ProviderDefinitionIndex definitions, TraefikDialect dialect, FileFindings findings) {
         this.dialect = dialect;
         this.definitions = definitions;
         this.findings = findings;
@@ -37,14 +37,14 @@ final class HttpSectionCheck {
 
     static void check(
             DynamicConfigFile file,
-            Definitions definitions,
+            ProviderDefinitionIndex definitions,
             Set<String> parents,
             TraefikDialect dialect,
             FileFindings findings) {
         HttpSectionCheck check = new HttpSectionCheck(definitions, dialect, findings);
-        each(file, Kind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
-        each(file, Kind.HTTP_SERVICE, check::service);
-        each(file, Kind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, findings)::check);
+        each(file, ConfigElementKind.HTTP_ROUTER, (name, line, router) -> check.router(name, line, router, parents));
+        each(file, ConfigElementKind.HTTP_SERVICE, check::service);
+        each(file, ConfigElementKind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, findings)::check);
     }
 
     /** Checks one named definition. */
@@ -53,7 +53,7 @@ final class HttpSectionCheck {
     }
 
     /** Checks each definition of a kind. A definition without any key counts as an empty mapping. */
-    static void each(DynamicConfigFile file, Kind kind, Check check) {
+    static void each(DynamicConfigFile file, ConfigElementKind kind, Check check) {
         file.defined(kind).forEach((name, entry) -> check.check(name, entry.line(), tableOf(entry)));
     }
 
@@ -69,10 +69,10 @@ final class HttpSectionCheck {
         if (router.scalar("service").isEmpty() && !parents.contains(name)) {
             findings.add(line, what + " has no service");
         }
-        references.one(what, router, "service", Kind.HTTP_SERVICE);
-        references.all(what, router, "middlewares", Kind.HTTP_MIDDLEWARE);
-        references.all(what, router, "parentRefs", Kind.HTTP_ROUTER);
-        router.table("tls").ifPresent(tls -> references.one(what, tls, "options", Kind.TLS_OPTIONS));
+        references.one(what, router, "service", ConfigElementKind.HTTP_SERVICE);
+        references.all(what, router, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE);
+        references.all(what, router, "parentRefs", ConfigElementKind.HTTP_ROUTER);
+        router.table("tls").ifPresent(tls -> references.one(what, tls, "options", ConfigElementKind.TLS_OPTIONS));
     }
 
     private void rule(String what, Table router, Scalar rule) {
@@ -88,7 +88,7 @@ final class HttpSectionCheck {
 
     private void service(String name, int line, Table service) {
         String what = "service '" + name + "'";
-        references.all(what, service, "middlewares", Kind.HTTP_MIDDLEWARE);
+        references.all(what, service, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE);
         long types = service.entries().keySet().stream()
                 .filter(key -> !key.equalsIgnoreCase("middlewares"))
                 .count();
@@ -102,7 +102,7 @@ final class HttpSectionCheck {
         }
         service.table("loadBalancer").ifPresent(balancer -> loadBalancer(what, line, balancer));
         for (ServiceChildren.Child child : ServiceChildren.of(service)) {
-            references.resolve(what, child.name(), Kind.HTTP_SERVICE);
+            references.resolve(what, child.name(), ConfigElementKind.HTTP_SERVICE);
         }
         if (service.table("loadBalancer").isEmpty()
                 && ServiceChildren.of(service).isEmpty()) {
@@ -127,7 +127,7 @@ final class HttpSectionCheck {
                 .ifPresent(strategy -> findings.add(
                         strategy.line(),
                         what + ": strategy is " + strategy.shown() + ", expected " + String.join(" or ", strategies)));
-        references.one(what, balancer, "serversTransport", Kind.HTTP_TRANSPORT);
+        references.one(what, balancer, "serversTransport", ConfigElementKind.HTTP_TRANSPORT);
     }
 
     /**

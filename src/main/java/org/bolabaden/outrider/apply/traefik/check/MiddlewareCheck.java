@@ -2,10 +2,10 @@ package org.bolabaden.outrider.apply.traefik.check;
 
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.fleet.traefik.model.GoRegex;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** Checks the references and values of an HTTP middleware. */
 record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings) {
@@ -22,8 +22,8 @@ record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings
             findings.add(line, what + " has " + middleware.entries().size() + " kinds, expected one");
             return;
         }
-        middleware.table("chain").ifPresent(chain -> references.all(what, chain, "middlewares", Kind.HTTP_MIDDLEWARE));
-        middleware.table("errors").ifPresent(errors -> references.one(what, errors, "service", Kind.HTTP_SERVICE));
+        middleware.table("chain").ifPresent(chain -> references.all(what, chain, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE));
+        middleware.table("errors").ifPresent(errors -> references.one(what, errors, "service", ConfigElementKind.HTTP_SERVICE));
         REGEXES.forEach((kind, keys) -> middleware
                 .table(kind)
                 .ifPresent(table -> keys.forEach(key -> {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** The services that a service sends requests on to. */
-record ServiceChildren(Definitions definitions) {
+record ServiceChildren(ProviderDefinitionIndex definitions) {
     // The kinds of service that name their children in a list.
     private static final List<String> LISTS = List.of("weighted", "highestRandomWeight");
     private static final List<String> KINDS =
@@ -64,12 +64,12 @@ record ServiceChildren(Definitions definitions) {
 
     private boolean reaches(Table from, String name, Set<String> seen) {
         for (Child child : of(from)) {
-            String local = Definitions.localName(child.name().text());
+            String local = ProviderDefinitionIndex.localName(child.name().text());
             if (local.equals(name)) {
                 return true;
             }
             Optional<Table> next = seen.add(local)
-                    ? definitions.find(Kind.HTTP_SERVICE, local).map(Definitions.Definition::table)
+                    ? definitions.find(ConfigElementKind.HTTP_SERVICE, local).map(ProviderDefinitionIndex.Definition::table)
                     : Optional.empty();
             if (next.isPresent() && reaches(next.get(), name, seen)) {
                 return true;
@@ -83,7 +83,7 @@ record ServiceChildren(Definitions definitions) {
      */
     private boolean reportsHealth(String child) {
         return definitions
-                .find(Kind.HTTP_SERVICE, child)
+                .find(ConfigElementKind.HTTP_SERVICE, child)
                 .map(found -> KINDS.stream()
                         .flatMap(kind -> found.table().table(kind).stream())
                         .anyMatch(ServiceChildren::hasHealthCheck))

@@ -1,31 +1,31 @@
 package org.bolabaden.outrider.apply.traefik.check;
 
 import java.util.List;
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /** Checks the rules, references and servers in a file's {@code tcp} and {@code udp} sections. */
 record TcpUdpSectionCheck(UndefinedReferenceCheck references, FileFindings findings) {
-    static void check(DynamicConfigFile file, Definitions definitions, FileFindings findings) {
+    static void check(DynamicConfigFile file, ProviderDefinitionIndex definitions, FileFindings findings) {
         TcpUdpSectionCheck check = new TcpUdpSectionCheck(new UndefinedReferenceCheck(definitions, findings), findings);
-        HttpSectionCheck.each(file, Kind.TCP_ROUTER, check::tcpRouter);
+        HttpSectionCheck.each(file, ConfigElementKind.TCP_ROUTER, check::tcpRouter);
         HttpSectionCheck.each(
-                file, Kind.UDP_ROUTER, (name, line, router) -> check.service("udp router", name, line, router));
+                file, ConfigElementKind.UDP_ROUTER, (name, line, router) -> check.service("udp router", name, line, router));
         HttpSectionCheck.each(
-                file, Kind.TCP_SERVICE, (name, line, service) -> check.balancer(Kind.TCP_SERVICE, name, line, service));
+                file, ConfigElementKind.TCP_SERVICE, (name, line, service) -> check.balancer(ConfigElementKind.TCP_SERVICE, name, line, service));
         HttpSectionCheck.each(
-                file, Kind.UDP_SERVICE, (name, line, service) -> check.balancer(Kind.UDP_SERVICE, name, line, service));
-        HttpSectionCheck.each(file, Kind.TCP_MIDDLEWARE, check::middleware);
+                file, ConfigElementKind.UDP_SERVICE, (name, line, service) -> check.balancer(ConfigElementKind.UDP_SERVICE, name, line, service));
+        HttpSectionCheck.each(file, ConfigElementKind.TCP_MIDDLEWARE, check::middleware);
     }
 
     private void tcpRouter(String name, int line, Table router) {
         String what = "tcp router '" + name + "'";
         service("tcp router", name, line, router);
-        references.all(what, router, "middlewares", Kind.TCP_MIDDLEWARE);
-        router.table("tls").ifPresent(tls -> references.one(what, tls, "options", Kind.TLS_OPTIONS));
+        references.all(what, router, "middlewares", ConfigElementKind.TCP_MIDDLEWARE);
+        router.table("tls").ifPresent(tls -> references.one(what, tls, "options", ConfigElementKind.TLS_OPTIONS));
         router.scalar("rule")
                 .ifPresentOrElse(rule -> rule(what, router, rule), () -> findings.add(line, what + " has no rule"));
     }
@@ -43,10 +43,10 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, FileFindings findi
         if (router.scalar("service").isEmpty()) {
             findings.add(line, what + " has no service");
         }
-        references.one(what, router, "service", noun.startsWith("udp") ? Kind.UDP_SERVICE : Kind.TCP_SERVICE);
+        references.one(what, router, "service", noun.startsWith("udp") ? ConfigElementKind.UDP_SERVICE : ConfigElementKind.TCP_SERVICE);
     }
 
-    private void balancer(Kind kind, String name, int line, Table service) {
+    private void balancer(ConfigElementKind kind, String name, int line, Table service) {
         String what = kind.noun() + " '" + name + "'";
         if (service.entries().size() != 1) {
             findings.add(line, what + " has " + service.entries().size() + " types, expected loadBalancer or weighted");
@@ -71,7 +71,7 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, FileFindings findi
                 findings.add(server.line(), what + ": a server has no address, expected one such as 10.8.0.1:6379");
             }
         }
-        references.one(what, balancer, "serversTransport", Kind.TCP_TRANSPORT);
+        references.one(what, balancer, "serversTransport", ConfigElementKind.TCP_TRANSPORT);
     }
 
     private void middleware(String name, int line, Table middleware) {

@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.apply.traefik.check.Value.Entry;
-import org.bolabaden.outrider.apply.traefik.check.Value.Items;
-import org.bolabaden.outrider.apply.traefik.check.Value.Nothing;
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Entry;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Items;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Nothing;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.yaml.ParserMessages;
 import org.bolabaden.outrider.config.registry.yaml.YamlComposer;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
-record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<Value> {
+record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<YamlValue> {
     // A service takes some 100 YAML values, so this limit has room for the largest registry.
     private static final int MAX_VALUES = 1_000_000;
 
@@ -28,7 +28,7 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
      */
     static Optional<Table> read(String text, FileFindings findings) {
         try {
-            Value root = new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
+            YamlValue root = new YamlComposer<>(text, new CoreSchema(), MAX_VALUES, new TraefikYamlReader(findings))
                     .document()
                     .orElse(new Nothing(1));
             if (root instanceof Items || root instanceof Scalar) {
@@ -55,19 +55,19 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
     }
 
     @Override
-    public Value scalar(Mark at, String text, Tag tag) {
+    public YamlValue scalar(Mark at, String text, Tag tag) {
         return tag.equals(Tag.NULL) ? new Nothing(at.getLine() + 1) : new Scalar(at.getLine() + 1, text);
     }
 
     @Override
-    public Value sequence(Mark at, List<Value> items, Tag tag) {
+    public YamlValue sequence(Mark at, List<YamlValue> items, Tag tag) {
         return new Items(at.getLine() + 1, items);
     }
 
     @Override
-    public Value mapping(Mark at, List<YamlComposer.Pair<Value>> pairs, List<Value> merged, Tag tag) {
+    public YamlValue mapping(Mark at, List<YamlComposer.Pair<YamlValue>> pairs, List<YamlValue> merged, Tag tag) {
         Map<String, Entry> entries = LinkedHashMap.newLinkedHashMap(pairs.size());
-        for (YamlComposer.Pair<Value> pair : pairs) {
+        for (YamlComposer.Pair<YamlValue> pair : pairs) {
             if (!(pair.key() instanceof Scalar key)) {
                 findings.add(pair.key().line(), "a key is not text, expected a name");
             } else if (!pair.named()) {
@@ -81,7 +81,7 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
     }
 
     /** A mapping's own keys win over the keys that it merges with {@code <<}. */
-    private void merge(Value value, Map<String, Entry> into) {
+    private void merge(YamlValue value, Map<String, Entry> into) {
         switch (value) {
             case Table table -> table.entries().forEach(into::putIfAbsent);
             case Items items -> items.values().forEach(item -> merge(item, into));

@@ -1,22 +1,22 @@
 package org.bolabaden.outrider.apply.traefik.check;
 
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
-import org.bolabaden.outrider.fleet.traefik.model.Kind;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
 
 /** Reports references to elements that are not defined. */
-record UndefinedReferenceCheck(Definitions definitions, FileFindings findings) {
+record UndefinedReferenceCheck(ProviderDefinitionIndex definitions, FileFindings findings) {
     /** Checks the reference in a key, if the key is set. */
-    void one(String what, Table table, String key, Kind kind) {
+    void one(String what, Table table, String key, ConfigElementKind kind) {
         table.scalar(key).filter(name -> !name.text().isEmpty()).ifPresent(name -> resolve(what, name, kind));
     }
 
     /** Checks each reference in a key's list. */
-    void all(String what, Table table, String key, Kind kind) {
+    void all(String what, Table table, String key, ConfigElementKind kind) {
         table.scalars(key).forEach(name -> resolve(what, name, kind));
     }
 
-    void resolve(String what, Scalar name, Kind kind) {
+    void resolve(String what, Scalar name, ConfigElementKind kind) {
         if (!definitions.exists(kind, name.text())) {
             findings.add(name.line(), what + ": there is no " + kind.noun() + " " + name.shown());
         }

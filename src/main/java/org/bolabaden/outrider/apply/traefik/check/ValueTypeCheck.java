@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.apply.traefik.check.Value.Items;
-import org.bolabaden.outrider.apply.traefik.check.Value.Nothing;
-import org.bolabaden.outrider.apply.traefik.check.Value.Scalar;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Items;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Nothing;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigValueType;
 import org.bolabaden.outrider.fleet.traefik.model.DynamicConfigSchema;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * Compares a value with its expected shape. Each finding would make Traefik drop the whole provider, or misread the
@@ -38,7 +38,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
         });
     }
 
-    private void check(ConfigValueType shape, Supplier<String> path, int line, Value value) {
+    private void check(ConfigValueType shape, Supplier<String> path, int line, YamlValue value) {
         switch (shape) {
             case ConfigValueType.Mapping mapping -> mapping(mapping, path, line, value);
             case ConfigValueType.Named named -> named(named, path, line, value);
@@ -49,7 +49,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    private void mapping(ConfigValueType.Mapping shape, Supplier<String> path, int line, Value value) {
+    private void mapping(ConfigValueType.Mapping shape, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Table table
@@ -62,7 +62,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    private void key(ConfigValueType.Mapping shape, Supplier<String> path, String key, Value.Entry entry) {
+    private void key(ConfigValueType.Mapping shape, Supplier<String> path, String key, YamlValue.Entry entry) {
         Supplier<String> full = () -> path.get().isEmpty() ? key : path.get() + "." + key;
         ConfigValueType expected = shape.keys().get(key.toLowerCase(Locale.ROOT));
 
@@ -79,11 +79,11 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
     }
 
     private static String unknown(String path, String key) {
-        return "unknown key" + (QuotableText.isKey(key) ? " '" + key + "'" : "")
+        return "unknown key" + (ConfigExcerptRedactor.isKey(key) ? " '" + key + "'" : "")
                 + (path.isEmpty() ? "" : " in " + path);
     }
 
-    private void named(ConfigValueType.Named shape, Supplier<String> path, int line, Value value) {
+    private void named(ConfigValueType.Named shape, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Table table
@@ -93,7 +93,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
                 table.entries()
                         .forEach((name, entry) -> each(
                                 shape.each(),
-                                () -> path.get() + "." + QuotableText.part(name),
+                                () -> path.get() + "." + ConfigExcerptRedactor.part(name),
                                 entry.line(),
                                 entry.value()));
             case Scalar scalar -> misfit(line, path, scalar, "a mapping from names");
@@ -102,16 +102,16 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
     }
 
     /** Checks a named definition or a list item, which may be an empty mapping as far as the file's shape goes. */
-    private void each(ConfigValueType shape, Supplier<String> path, int line, Value value) {
+    private void each(ConfigValueType shape, Supplier<String> path, int line, YamlValue value) {
         check(shape instanceof ConfigValueType.Mapping mapping ? mapping.orEmpty() : shape, path, line, value);
     }
 
-    private void many(ConfigValueType.Many shape, Supplier<String> path, int line, Value value) {
+    private void many(ConfigValueType.Many shape, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Items items -> {
                 for (int i = 0; i < items.values().size(); i++) {
-                    Value item = items.values().get(i);
+                    YamlValue item = items.values().get(i);
                     int index = i;
                     Supplier<String> which = () -> path.get() + "[" + index + "]";
                     if (item instanceof Table) {
@@ -126,7 +126,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    private void plain(ConfigValueType.Plain shape, Supplier<String> path, int line, Value value) {
+    private void plain(ConfigValueType.Plain shape, Supplier<String> path, int line, YamlValue value) {
         switch (value) {
             case Nothing nothing -> {}
             case Scalar scalar when fits(shape, scalar.text()) -> {}
@@ -152,7 +152,7 @@ record ValueTypeCheck(TraefikVersion version, FileFindings findings) {
         };
     }
 
-    private void misfit(int line, Supplier<String> path, Value value, String expected) {
+    private void misfit(int line, Supplier<String> path, YamlValue value, String expected) {
         findings.add(line, path.get() + " is " + value.shown() + ", expected " + expected);
     }
 }

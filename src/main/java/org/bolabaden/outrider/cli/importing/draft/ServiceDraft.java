@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.haproxy.cfg.CheckDraft;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
 /** A service for services.yaml while the import builds it from the user's files. */
-public final class ServiceDraft implements Finding, CheckDraft {
+public final class ServiceDraft implements ImportResult, CheckDraft {
     /** An allow with this range alone lets no client in. */
     public static final String NO_CLIENT = "0.0.0.0/32";
 

@@ -44,7 +44,7 @@ public final class ServicesYamlWriter {
 
     private final Map<String, ServiceDraft> drafts = new TreeMap<>();
     private final Map<String, Set<String>> origins = new HashMap<>();
-    private final List<Finding.LeftOut> leftOut = new ArrayList<>();
+    private final List<ImportResult.LeftOut> leftOut = new ArrayList<>();
     /**
      * The tcp services that have a guard and could not be imported. Other services at their ports would get their
      * connections, and so are made to refuse all clients.
@@ -71,16 +71,16 @@ public final class ServicesYamlWriter {
      *
      * @param existing the present services.yaml, whose services are not repeated
      */
-    public static String of(List<Finding> findings, Registry existing) {
+    public static String of(List<ImportResult> findings, Registry existing) {
         ServicesYamlWriter text = new ServicesYamlWriter(existing);
         findings.stream()
-                .filter(Finding.ByPort.class::isInstance)
-                .forEach(one -> text.ports.add(((Finding.ByPort) one).published()));
-        for (Finding finding : findings) {
+                .filter(ImportResult.ByPort.class::isInstance)
+                .forEach(one -> text.ports.add(((ImportResult.ByPort) one).published()));
+        for (ImportResult finding : findings) {
             switch (finding) {
                 case ServiceDraft draft -> text.add(draft);
-                case Finding.ByPort one -> text.add(one);
-                case Finding.LeftOut out -> text.leftOut.add(out);
+                case ImportResult.ByPort one -> text.add(one);
+                case ImportResult.LeftOut out -> text.leftOut.add(out);
             }
         }
         text.leftOut.forEach(text::closeBeside);
@@ -88,7 +88,7 @@ public final class ServicesYamlWriter {
         return text.written();
     }
 
-    private void add(Finding.ByPort found) {
+    private void add(ImportResult.ByPort found) {
         ServiceDraft draft = new ServiceDraft(found.from(), found.name(), new RuleHosts(List.of("*"), List.of()));
         draft.backend(found.backend());
         found.closedBy().forEach(draft::close);
@@ -170,7 +170,7 @@ public final class ServicesYamlWriter {
                     .filter(one -> !there.contains(one.asText()))
                     .map(ServicesYamlWriter::yaml)
                     .collect(Collectors.joining(", "));
-            leftOut.add(new Finding.LeftOut(
+            leftOut.add(new ImportResult.LeftOut(
                     draft.from(),
                     name + " is there already"
                             + (missing.isEmpty()
@@ -190,7 +190,7 @@ public final class ServicesYamlWriter {
     private void leave(ServiceDraft draft, String reason) {
         boolean guardsHosts = draft.isGuarded() && !draft.isTcp();
         leftOut.add(
-                new Finding.LeftOut(draft.from(), reason, guardsHosts ? Set.copyOf(draft.reach.hosts()) : Set.of()));
+                new ImportResult.LeftOut(draft.from(), reason, guardsHosts ? Set.copyOf(draft.reach.hosts()) : Set.of()));
         if (draft.isGuarded() && draft.isTcp()) {
             lostAtPorts.add(draft);
         }
@@ -206,7 +206,7 @@ public final class ServicesYamlWriter {
      * Makes imported services refuse all clients if they would get the requests of a guarded service that could not be
      * imported. That includes those with a guard of their own, which may be weaker.
      */
-    private void closeBeside(Finding.LeftOut out) {
+    private void closeBeside(ImportResult.LeftOut out) {
         out.guarded().stream()
                 .filter(host -> HostPattern.parse(host).isPresent())
                 .map(HostPattern::new)

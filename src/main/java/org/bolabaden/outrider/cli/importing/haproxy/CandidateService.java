@@ -13,7 +13,7 @@ import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
  * @param meant what HAProxy does with the requests at which the ACLs for this host and path are aimed
  * @param fate a copy of {@code meant}, which collects comments on the other requests that the service will get
  */
-record CandidateService(String host, String path, RequestHandling meant, RequestHandling fate) {
+record CandidateService(String host, String path, RequestSimulationResult meant, RequestSimulationResult fate) {
     /**
      * Returns true if this service can also serve that more specific host or path, which then needs no service of its
      * own.
@@ -33,7 +33,7 @@ record CandidateService(String host, String path, RequestHandling meant, Request
      * Records that the imported service will also get requests that its rule in haproxy.cfg was not aimed at. If
      * HAProxy treated them differently, the service gets a comment; if more strictly, it refuses all clients.
      */
-    void alsoGets(String requests, RequestHandling other) {
+    void alsoGets(String requests, RequestSimulationResult other) {
         if (meant.isLike(other)) {
             fate.draft().notes.addAll(other.draft().notes);
             return;
@@ -67,7 +67,7 @@ record CandidateService(String host, String path, RequestHandling meant, Request
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());
         ServiceDraft draft = new ServiceDraft(
-                HaproxyFile.place(name, file, line), frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name, reach);
+                HaproxyConfigImporter.place(name, file, line), frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name, reach);
         draft.pool = name;
         draft.adopt(fate.draft());
         JsonNode stripped = draft.keys.remove(RuleEffectConverter.STRIPPED);

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.haproxy.cfg.ProxySection;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 
@@ -41,7 +41,7 @@ final class FrontendConverter {
         this.entrance = entrance;
     }
 
-    static List<Finding> of(String file, FrontendPorts entrance) {
+    static List<ImportResult> of(String file, FrontendPorts entrance) {
         FrontendConverter made = new FrontendConverter(file, entrance);
         List<Acl.Host> hostTests = entrance.tests(Acl.Host.class).distinct().toList();
         List<Acl.Path> pathTests = entrance.tests(Acl.Path.class).distinct().toList();
@@ -53,7 +53,7 @@ final class FrontendConverter {
         }
         Map<String, List<String>> samplePaths = SamplePaths.of(pathTests);
         SampleHosts.of(hostTests).forEach((host, names) -> {
-            Map<String, Function<String, RequestHandling>> fates = new LinkedHashMap<>();
+            Map<String, Function<String, RequestSimulationResult>> fates = new LinkedHashMap<>();
             names.forEach(name -> fates.put(name, entrance.of(name)));
             samplePaths.forEach((path, samples) -> made.add(place(host, path, fates, samples)));
         });
@@ -62,8 +62,8 @@ final class FrontendConverter {
     }
 
     private static CandidateService place(
-            String host, String path, Map<String, Function<String, RequestHandling>> fates, List<String> samples) {
-        RequestHandling main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
+            String host, String path, Map<String, Function<String, RequestSimulationResult>> fates, List<String> samples) {
+        RequestSimulationResult main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
         CandidateService place = new CandidateService(host, path, main, main.copy());
         fates.forEach((name, ofPath) -> samples.forEach(
                 sample -> place.alsoGets(name.equals(host) ? sample : "the hosts " + name, ofPath.apply(sample))));
@@ -71,7 +71,7 @@ final class FrontendConverter {
     }
 
     private void add(CandidateService place) {
-        RequestHandling fate = place.fate();
+        RequestSimulationResult fate = place.fate();
         Optional<CandidateService> wider = SampleHosts.wider(place.host())
                 .flatMap(host -> SamplePaths.wider(place.path()).map(path -> services.get(List.of(host, path))))
                 .filter(Objects::nonNull)
@@ -92,7 +92,7 @@ final class FrontendConverter {
      * Returns the services for services.yaml. Hosts are merged into one service if they have the same paths and HAProxy
      * treats their requests alike.
      */
-    private Stream<Finding> drafts() {
+    private Stream<ImportResult> drafts() {
         Collection<List<CandidateService>> ofHosts = grouped(
                 services.values().stream(),
                 one -> List.of(one.host(), one.path().isEmpty(), alike(one)));
@@ -131,8 +131,8 @@ final class FrontendConverter {
                 .values();
     }
 
-    private Finding leftOut(String reason) {
+    private ImportResult leftOut(String reason) {
         ProxySection frontend = entrance.first().frontend().section();
-        return new Finding.LeftOut(HaproxyFile.place(frontend.name(), file, frontend.number()), reason);
+        return new ImportResult.LeftOut(HaproxyConfigImporter.place(frontend.name(), file, frontend.number()), reason);
     }
 }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.cli.importing.haproxy.HaproxyRule.Stage;
 final class FrontendPorts {
     private final List<HaproxyListener> listeners;
     private final Function<String, Optional<ParsedProxySection>> backends;
-    private final Map<List<RequestSimulation>, RequestHandling> fates = new HashMap<>();
+    private final Map<List<RequestSimulation>, RequestSimulationResult> fates = new HashMap<>();
 
     /**
      * Creates the model of how HAProxy routes the requests that arrive at the given frontend ports.
@@ -45,7 +45,7 @@ final class FrontendPorts {
     }
 
     /** Returns a function that gives HAProxy's treatment of that host's requests for each path. */
-    Function<String, RequestHandling> of(String host) {
+    Function<String, RequestSimulationResult> of(String host) {
         // Most rules are for other hosts, so they are filtered out once for all paths.
         List<List<HaproxyRule>> rules = listeners.stream()
                 .map(listener ->
@@ -71,10 +71,10 @@ final class FrontendPorts {
                         .orElse(List.of()));
     }
 
-    private RequestHandling fate(List<RequestSimulation> walks) {
-        RequestHandling fate = RequestHandling.of(walks.getFirst(), first(), backends);
+    private RequestSimulationResult fate(List<RequestSimulation> walks) {
+        RequestSimulationResult fate = RequestSimulationResult.of(walks.getFirst(), first(), backends);
         return walks.size() == 1
                 ? fate
-                : fate.beside(RequestHandling.of(walks.getLast(), listeners.getLast(), backends));
+                : fate.beside(RequestSimulationResult.of(walks.getLast(), listeners.getLast(), backends));
     }
 }

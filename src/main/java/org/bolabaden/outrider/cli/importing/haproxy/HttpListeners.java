@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  *
  * @param services makes the services of one port, or of a TLS port and a plain one
  */
-record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>> services) {
+record HttpListeners(String file, Function<List<HaproxyListener>, List<ImportResult>> services) {
     private static final String SHARED = ", and all http services share the proxy's two ports";
 
     /**
@@ -29,12 +29,12 @@ record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>>
      *
      * @param serves tells whether a port leads to any server
      */
-    List<Finding> read(List<HaproxyListener> listeners, Predicate<HaproxyListener> serves) {
+    List<ImportResult> read(List<HaproxyListener> listeners, Predicate<HaproxyListener> serves) {
         List<HaproxyListener> main = main(listeners, serves);
         main.stream()
                 .filter(listener -> !listener.isUsual())
                 .forEach(listener -> listener.draft().closeBecause(where(listener) + SHARED));
-        List<Finding> found = new ArrayList<>(main.isEmpty() ? List.of() : services.apply(main));
+        List<ImportResult> found = new ArrayList<>(main.isEmpty() ? List.of() : services.apply(main));
         Set<Integer> read = main.stream()
                 .map(listener -> listener.frontend().section().number())
                 .collect(Collectors.toCollection(HashSet::new));
@@ -48,7 +48,7 @@ record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>>
                 listeners.stream().filter(listener -> !main.contains(listener)).toList()) {
             if (read.add(listener.frontend().section().number())) {
                 listener.draft().closeBecause(where(listener) + SHARED);
-                List<Finding> earlier = List.copyOf(found);
+                List<ImportResult> earlier = List.copyOf(found);
                 services.apply(List.of(listener)).forEach(one -> found.add(beside(earlier, one, listener)));
             } else {
                 found.add(leftOut(listener, where(listener) + " too" + SHARED));
@@ -82,11 +82,11 @@ record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>>
         return List.copyOf(byTls.values());
     }
 
-    private static Finding beside(List<Finding> earlier, Finding one, HaproxyListener listener) {
+    private static ImportResult beside(List<ImportResult> earlier, ImportResult one, HaproxyListener listener) {
         boolean taken = one instanceof ServiceDraft draft
                 && earlier.stream().anyMatch(other -> other instanceof ServiceDraft first && overlap(first, draft));
         return taken
-                ? new Finding.LeftOut(
+                ? new ImportResult.LeftOut(
                         one.from(), where(listener) + ", and a service on another port matches the same requests")
                 : one;
     }
@@ -105,9 +105,9 @@ record HttpListeners(String file, Function<List<HaproxyListener>, List<Finding>>
                         : listener.line().word(1));
     }
 
-    private Finding leftOut(HaproxyListener listener, String reason) {
-        return new Finding.LeftOut(
-                HaproxyFile.place(
+    private ImportResult leftOut(HaproxyListener listener, String reason) {
+        return new ImportResult.LeftOut(
+                HaproxyConfigImporter.place(
                         listener.frontend().section().name(),
                         file,
                         listener.line().number()),

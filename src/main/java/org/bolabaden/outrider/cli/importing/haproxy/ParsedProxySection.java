@@ -33,9 +33,9 @@ record ParsedProxySection(
      */
     static ParsedProxySection of(ProxySection section, boolean http) {
         UnhandledLines lines = new UnhandledLines(section);
-        lines.take(HarmlessLines.SETTLED);
+        lines.take(IgnorableDirectives.SETTLED);
         ServiceDraft common = ServiceDraft.part();
-        List<Line> noticeable = lines.take(HarmlessLines.NOTICEABLE);
+        List<Line> noticeable = lines.take(IgnorableDirectives.NOTICEABLE);
         for (int at = 0; at < noticeable.size(); at += LINES_IN_A_COMMENT) {
             common.lacks(noticeable.stream()
                     .skip(at)

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -64,7 +64,7 @@ final class ContainerLabels {
         TraefikConfig config = FileAdapter.of(tree, LabelAdapter.PROVIDER);
         UnreadKeys keys = new UnreadKeys(tree);
         keys.harmless(OF_PROVIDER);
-        List<Finding> others = new ArrayList<>();
+        List<ImportResult> others = new ArrayList<>();
         keys.dropped("udp tls.stores")
                 .forEach(section -> others.add(new LeftOut(
                         ports.from(),

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -74,7 +74,7 @@ final class MergedTraefikSources {
      * Returns a definition for comparing. A Docker service's servers are left out, since containers that define the
      * same service each add their own.
      */
-    private static JsonNode comparable(Element element) {
+    private static JsonNode comparable(ConfigElement element) {
         JsonNode copy = element.definition().node().deepCopy();
         if (element.provider().equals("docker")
                 && new TraefikConfigTree(copy).at("loadBalancer").node() instanceof ObjectNode keys) {
@@ -116,11 +116,11 @@ final class MergedTraefikSources {
     }
 
     /** Returns true if two sources define the element differently. Traefik then drops it, or takes the first file's. */
-    boolean isContested(Protocol protocol, Element element) {
+    boolean isContested(Protocol protocol, ConfigElement element) {
         return contested.contains(key(protocol, element));
     }
 
-    private static String key(Protocol protocol, Element element) {
+    private static String key(Protocol protocol, ConfigElement element) {
         return protocol + " " + element.getClass().getName() + " " + element.name();
     }
 
@@ -155,7 +155,7 @@ final class MergedTraefikSources {
      * Returns what was not understood in the files or labels that define this middleware or service. Traefik may have
      * refused such a file or container as a whole.
      */
-    Stream<String> closedBy(Protocol protocol, Element element) {
+    Stream<String> closedBy(Protocol protocol, ConfigElement element) {
         return sources.stream()
                 .filter(source -> source.config().of(protocol).middlewares().containsKey(element.name())
                         || source.config().of(protocol).services().containsKey(element.name()))

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.cli.importing.traefik;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.draft.Finding.ByPort;
-import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.ByPort;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.Container.Port;
 
@@ -73,7 +73,7 @@ record PublishedPorts(Container container, String node) {
     }
 
     /** A tcp service for each published port that no router leads to, or the reason why there is none. */
-    List<Finding> services(Set<Integer> routed, List<String> closedBy) {
+    List<ImportResult> services(Set<Integer> routed, List<String> closedBy) {
         if (EDGES.contains(container.program()) || container.traefik().isPresent()) {
             return List.of(new LeftOut(from(), "this container is a reverse proxy, not a backend"));
         }
@@ -83,7 +83,7 @@ record PublishedPorts(Container container, String node) {
                 .toList();
     }
 
-    private Finding service(Port port, List<String> closedBy) {
+    private ImportResult service(Port port, List<String> closedBy) {
         String which = "its port " + port.published();
         if (port.udp()) {
             return new LeftOut(from(), which + " is UDP, which HAProxy does not proxy");

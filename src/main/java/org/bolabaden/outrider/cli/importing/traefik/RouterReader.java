@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -92,7 +92,7 @@ final class RouterReader {
         if (passages.stream().anyMatch(passage -> !passage.middlewares().equals(middlewares))) {
             draft.close("the middlewares that only some of its services have");
         }
-        Stream.<Element>concat(Stream.of(router), passages.stream().flatMap(RouterReader::elements))
+        Stream.<ConfigElement>concat(Stream.of(router), passages.stream().flatMap(RouterReader::elements))
                 .distinct()
                 .forEach(this::doubt);
         Optional<EntryPoint> entryPoint = entrances.stream()
@@ -113,11 +113,11 @@ final class RouterReader {
         return leftOut;
     }
 
-    private static Stream<Element> elements(RequestChain passage) {
+    private static Stream<ConfigElement> elements(RequestChain passage) {
         return Stream.concat(passage.middlewares().stream(), passage.services().stream());
     }
 
-    private void doubt(Element element) {
+    private void doubt(ConfigElement element) {
         if (setUp.isContested(router.protocol(), element)) {
             draft.close(element.name() + ", which is defined twice in different ways");
         }

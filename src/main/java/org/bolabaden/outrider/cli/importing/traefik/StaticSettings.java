@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -120,7 +120,7 @@ record StaticSettings(
     }
 
     /** Says which of Traefik's files were not among those that were read. */
-    List<Finding> unseen(boolean dynamicFiles) {
+    List<ImportResult> unseen(boolean dynamicFiles) {
         if (entryPoints.isEmpty()) {
             return List.of(new LeftOut(
                     "Traefik's entry points",

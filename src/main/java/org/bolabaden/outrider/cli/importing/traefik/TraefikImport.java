@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
 import org.bolabaden.outrider.cli.importing.draft.RuleHosts;
 import org.bolabaden.outrider.cli.importing.draft.ServiceDraft;
 import org.bolabaden.outrider.config.registry.load.RegistryTextValidator;
@@ -28,7 +28,7 @@ public final class TraefikImport {
      *
      * @param unread the parts of the files that were not read and may hold further routers
      */
-    public static List<Finding> read(
+    public static List<ImportResult> read(
             List<TraefikConfigTree> statics,
             List<TraefikSource> dynamics,
             List<Container> containers,
@@ -50,7 +50,7 @@ public final class TraefikImport {
                 .flatMap(source -> routers(source).map(router -> RouterReader.read(setUp, source, router)))
                 .toList());
         RoutePrecedenceCheck.compare(routes);
-        List<Finding> found = new ArrayList<>();
+        List<ImportResult> found = new ArrayList<>();
         for (Route route : routes) {
             unread.forEach(route.draft()::close);
             found.add(route.isImported() ? route.draft() : leftOut(route));
@@ -125,7 +125,7 @@ public final class TraefikImport {
         return RegistryTextValidator.mistake((draft.isTcp() ? "tcp" : "http") + ": {a: " + keys + "}");
     }
 
-    private static Finding leftOut(Route route) {
+    private static ImportResult leftOut(Route route) {
         List<String> middlewares = route.router().middlewares().stream()
                 .map(name -> name.replaceFirst("@(file|docker)$", ""))
                 .toList();
@@ -137,9 +137,9 @@ public final class TraefikImport {
                 route.draft().from(), route.leftOut().orElseThrow() + (which.isEmpty() ? "" : " (" + which + ")"));
     }
 
-    private static Finding closed(Finding finding, List<String> unread) {
-        return finding instanceof Finding.ByPort one
-                ? new Finding.ByPort(
+    private static ImportResult closed(ImportResult finding, List<String> unread) {
+        return finding instanceof ImportResult.ByPort one
+                ? new ImportResult.ByPort(
                         one.from(),
                         one.name(),
                         one.published(),

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.cli.importing.draft.Finding;
-import org.bolabaden.outrider.cli.importing.draft.Finding.LeftOut;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult;
+import org.bolabaden.outrider.cli.importing.draft.ImportResult.LeftOut;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfigTree;
@@ -30,15 +30,15 @@ public record TraefikSource(
         List<String> closedBy,
         Map<String, String> unreachable,
         Optional<String> absent,
-        List<Finding> others) {
+        List<ImportResult> others) {
     private static final String SECTIONS = "http.routers http.services http.middlewares http.serversTransports"
             + " tcp.routers tcp.services tcp.middlewares tcp.serversTransports";
 
     /** Reads the source of one dynamic file. */
     public static TraefikSource ofFile(String file, TraefikConfigTree tree) {
         UnreadKeys keys = new UnreadKeys(tree);
-        List<Finding> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
-                .<Finding>map(section -> new LeftOut(
+        List<ImportResult> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
+                .<ImportResult>map(section -> new LeftOut(
                         section + " (" + file + ")",
                         "services.yaml has no equivalent, so keep this section in Traefik's file provider"))
                 .toList();
@@ -77,7 +77,7 @@ public record TraefikSource(
         return unknown;
     }
 
-    private static Stream<Element> elements(TraefikConfig config) {
+    private static Stream<ConfigElement> elements(TraefikConfig config) {
         return Stream.of(config.http(), config.tcp())
                 .flatMap(routing -> Stream.of(routing.routers(), routing.services(), routing.middlewares()))
                 .flatMap(named -> named.values().stream());

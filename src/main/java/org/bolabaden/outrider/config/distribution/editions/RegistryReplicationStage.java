@@ -21,7 +21,7 @@ import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Keeps the registry the same on all peers: records each local edit that takes effect as a new version (edition), and
@@ -40,7 +40,7 @@ public final class RegistryReplicationStage implements Stage {
     private final EventSink events;
     private final RegistryReplica replica;
     private final RegistryVersionFetcher fetcher;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private volatile Optional<String> fault = Optional.empty();
     private boolean working;
 
@@ -67,7 +67,7 @@ public final class RegistryReplicationStage implements Stage {
         this.events = events;
         this.replica = replica;
         this.fetcher = new RegistryVersionFetcher(replica, peers);
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "registry-peers",
                 LONGEST_TURN,
                 AFTER_FAULT,

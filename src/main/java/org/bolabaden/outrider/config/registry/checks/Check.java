@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.LowerCaseEnum;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** How a backend is checked, and how often. A new kind of check is one more permitted record. */
@@ -373,7 +373,7 @@ public sealed interface Check {
             Common common,
             Optional<Role> role,
             Optional<Duration> maxLag,
-            Optional<Login> login,
+            Optional<LoginCredentials> login,
             Optional<HealthCheckTlsSettings> tls)
             implements Check {
         /** The role that a check can require of a Redis server. */

@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
-import org.bolabaden.outrider.config.registry.running.IntendedChange;
+import org.bolabaden.outrider.config.registry.running.IntentionalChangeMarker;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.files.AtomicFile;
@@ -99,7 +99,7 @@ public final class RegistryEdit {
     public void write() throws IOException {
         String version = after().version();
         if (!version.equals(before().version())) {
-            new IntendedChange(settings.stateDir(), version).note();
+            new IntentionalChangeMarker(settings.stateDir(), version).note();
         }
         for (boolean withNodes : new boolean[] {false, true}) {
             for (Map.Entry<String, String> file : texts.entrySet()) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.RegistryLoader.Origin;
-import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
+import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.SyncTempFiles;
 import org.bolabaden.outrider.config.registry.load.settings.DistributionSchema;
 import org.bolabaden.outrider.config.registry.load.settings.OutputPathConflictCheck;
@@ -344,7 +344,7 @@ public final class ConfigurationDirectory {
                 origin,
                 source,
                 new FileContext(directory, KnownKeys::has, Optional.of(new RegistryRightsCheck(settings.rights()))),
-                new RegistryAssembly(settings, mistakes),
+                new RegistryAssembler(settings, mistakes),
                 earlier,
                 mistakes);
     }

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.load.services.DecodedServices;
 import org.bolabaden.outrider.config.registry.load.services.IncludePattern;
 import org.bolabaden.outrider.config.registry.load.services.RawRegistry;
-import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
+import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.settings.RegistryRightsCheck;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.config.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.config.registry.yaml.UnrelatedFileDetector;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
 import org.bolabaden.outrider.config.registry.yaml.YamlReader;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Reads services.yaml and everything that it includes, once; each instance is one load. */
 public final class RegistryLoader {
@@ -60,7 +60,7 @@ public final class RegistryLoader {
     private final Origin origin;
     private final Path base;
     private final ErrorCollector mistakes;
-    private final RegistryAssembly assembly;
+    private final RegistryAssembler assembly;
     private final FileContext context;
     private final RegistryLoadCache earlier;
     private final Map<Path, DecodedServices> files = new HashMap<>();
@@ -75,7 +75,7 @@ public final class RegistryLoader {
             Origin origin,
             Path source,
             FileContext context,
-            RegistryAssembly assembly,
+            RegistryAssembler assembly,
             RegistryLoadCache earlier,
             ErrorCollector mistakes) {
         this.earlier = earlier;
@@ -186,7 +186,7 @@ public final class RegistryLoader {
                 // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());
                 mistakes.add(
-                        pattern, "no such file: " + QuotableText.name(pattern.value()) + ", expected a file or a glob");
+                        pattern, "no such file: " + ConfigExcerptRedactor.name(pattern.value()) + ", expected a file or a glob");
             }
             found.forEach(file -> includeFile(file, pattern, chain));
         } catch (IOException failed) {

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -42,7 +42,7 @@ public final class RegistryWatcher implements Stage {
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
     private final Supplier<Patience> patience;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final EventSink events;
     private final BooleanSupplier requested;
     private volatile Optional<FileChangeWaiter> hints = Optional.empty();
@@ -94,7 +94,7 @@ public final class RegistryWatcher implements Stage {
         this.changed = changed;
         this.patience = patience;
         this.events = events;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "registry-watcher",
                 LONGEST_TURN,
                 IDLE,

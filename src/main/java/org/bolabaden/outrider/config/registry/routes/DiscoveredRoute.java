@@ -33,14 +33,14 @@ public record DiscoveredRoute(
         ClaimedHost host,
         String askedName,
         String path,
-        RouteGuard guard,
+        GuardMiddlewareKind guard,
         boolean http2,
         boolean sticky,
-        List<RouteVariant> variants,
+        List<EntryPointForwarding> variants,
         EntryPoints here,
         Instant since,
         List<NodeName> apart,
-        Copies copies,
+        ReplicaMode copies,
         Optional<HopSecret> mark) {
     /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
     public static final String BESIDE_THE_USERS = ":shared";

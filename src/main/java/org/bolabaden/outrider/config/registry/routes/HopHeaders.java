@@ -67,7 +67,7 @@ public final class HopHeaders {
     private HopHeaders() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
-    public static Map<String, String> ofLastHop(String host, ClientAddressNeeds terms, Optional<HopSecret> mark) {
+    public static Map<String, String> ofLastHop(String host, ClientIpRequirements terms, Optional<HopSecret> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.config.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.config.registry.running.RegistryDecision.Reading;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.support.files.RetriedWrite;
+import org.bolabaden.outrider.support.files.WriteRetryable;
 import org.bolabaden.outrider.support.observe.EventSink;
 
 /**
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.observe.EventSink;
  * {@link RegistryDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports what
  * happened.
  */
-public final class RegistryStage implements RetriedWrite {
+public final class RegistryStage implements WriteRetryable {
     // An edit counts as the undoing of the last one if it follows within this time.
     private static final Duration UNDOING = Duration.ofMinutes(10);
 
@@ -226,8 +226,8 @@ public final class RegistryStage implements RetriedWrite {
                 runs && ran.since().plus(UNDOING).isAfter(clock.instant()));
     }
 
-    private IntendedChange intention(Registry registry) {
-        return new IntendedChange(startedWith.stateDir(), registry.version());
+    private IntentionalChangeMarker intention(Registry registry) {
+        return new IntentionalChangeMarker(startedWith.stateDir(), registry.version());
     }
 
     /**

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** A shared Redis or etcd through which the sidecars exchange what they see. */
@@ -18,7 +18,7 @@ public sealed interface PeerStore {
     Optional<Path> caFile();
 
     /** Returns the credentials for the store, or empty if it needs no login. */
-    Optional<Login> login();
+    Optional<LoginCredentials> login();
 
     /** Returns the client certificate for the store, or empty if there is none. */
     Optional<HealthCheckTlsSettings.Credentials> credentials();
@@ -34,7 +34,7 @@ public sealed interface PeerStore {
     record Redis(
             Optional<ServiceName> service,
             Optional<Endpoint> address,
-            Optional<Login> login,
+            Optional<LoginCredentials> login,
             Optional<Path> caFile,
             Optional<HealthCheckTlsSettings.Credentials> credentials,
             boolean tls,
@@ -49,7 +49,7 @@ public sealed interface PeerStore {
      */
     record Etcd(
             List<URI> endpoints,
-            Optional<Login> login,
+            Optional<LoginCredentials> login,
             Optional<Path> caFile,
             Optional<HealthCheckTlsSettings.Credentials> credentials,
             String prefix)

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.yaml;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * A decoder's position in a file.
@@ -39,7 +39,7 @@ public record DecodeContext(String path, ErrorCollector mistakes, FileContext fi
     static String shown(String message) {
         return message.indexOf(BEGIN) < 0
                 ? message
-                : CHOSEN.matcher(message).replaceAll(key -> Matcher.quoteReplacement(QuotableText.part(key.group(1))));
+                : CHOSEN.matcher(message).replaceAll(key -> Matcher.quoteReplacement(ConfigExcerptRedactor.part(key.group(1))));
     }
 
     DecodeContext index(int index) {
@@ -62,7 +62,7 @@ public record DecodeContext(String path, ErrorCollector mistakes, FileContext fi
                     // A value of the wrong kind may be a misplaced secret, so it is quoted only if it looks like an
                     // amount.
                     case Yaml.Scalar s ->
-                        QuotableText.isAmount(s.text())
+                        ConfigExcerptRedactor.isAmount(s.text())
                                 ? s.quoted() + " is " + s.type().noun()
                                 : s.length();
                     case Yaml.Sequence s -> "is a list";

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * The schema of a mapping with a fixed set of keys.
@@ -103,10 +103,10 @@ public record MappingSchema<T>(
             where.error(key.place(), "there is no space after '" + key.text().substring(0, colon) + ":', expected one");
             return;
         }
-        String remedy = NearestName.of(key.text(), names)
+        String remedy = SpellingSuggester.of(key.text(), names)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("expected " + (names.size() == 1 ? "" : "one of ") + String.join(", ", names));
-        String named = QuotableText.isKey(key.text()) ? " '" + key.text() + "'" : "";
+        String named = ConfigExcerptRedactor.isKey(key.text()) ? " '" + key.text() + "'" : "";
         where.error(key.place(), "unknown key" + named + ", " + remedy);
     }
 

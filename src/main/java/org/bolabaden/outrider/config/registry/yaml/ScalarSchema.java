@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.config.registry.checks.ValueLimitException;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * The schema of a single value.
@@ -54,8 +54,8 @@ public record ScalarSchema<T>(
 
         private boolean covers(String text) {
             return switch (this) {
-                case NAMES -> QuotableText.isName(text);
-                case AMOUNTS -> QuotableText.isAmount(text);
+                case NAMES -> ConfigExcerptRedactor.isName(text);
+                case AMOUNTS -> ConfigExcerptRedactor.isAmount(text);
                 case NONE -> false;
             };
         }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 import org.bolabaden.outrider.support.observe.PrintableText;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
@@ -60,7 +60,7 @@ record TreeBuilder(Path file, ErrorCollector mistakes) implements YamlComposer.B
                     mistakes.add(
                             other.place(),
                             "the key"
-                                    + (QuotableText.isAmount(other.text())
+                                    + (ConfigExcerptRedactor.isAmount(other.text())
                                             ? " " + PrintableText.text(other.text())
                                             : "")
                                     + " is not text, expected a name (in quotes)");
@@ -78,7 +78,7 @@ record TreeBuilder(Path file, ErrorCollector mistakes) implements YamlComposer.B
         if (first != null) {
             mistakes.add(
                     entry.key().place(),
-                    "duplicate key" + (QuotableText.isName(name) ? " '" + name + "'" : "") + ", already at "
+                    "duplicate key" + (ConfigExcerptRedactor.isName(name) ? " '" + name + "'" : "") + ", already at "
                             + first.key().place());
         }
     }

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.config.registry.yaml;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Checks that names are unique. A second claim of a name is a mistake, whose message gives both positions. */
 public final class UniqueNames {
@@ -32,7 +32,7 @@ public final class UniqueNames {
             String value = String.valueOf(by.value());
             mistakes.add(
                     by.place(),
-                    by.path() + ": " + noun + (QuotableText.isName(value) ? " '" + value + "'" : "") + ", already at "
+                    by.path() + ": " + noun + (ConfigExcerptRedactor.isName(value) ? " '" + value + "'" : "") + ", already at "
                             + first + ", expected it once");
         }
         return first == null;

@@ -18,7 +18,7 @@ public final class UnrelatedFileDetector {
                 && mapping.entries().stream()
                         .map(entry -> entry.key().text())
                         .noneMatch(key -> key.startsWith("x-")
-                                || NearestName.of(key, names(form)).isPresent());
+                                || SpellingSuggester.of(key, names(form)).isPresent());
     }
 
     /**

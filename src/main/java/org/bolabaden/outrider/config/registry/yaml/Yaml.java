@@ -3,7 +3,7 @@ package org.bolabaden.outrider.config.registry.yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** A YAML document as a tree: aliases followed, keys unique strings, every value with its place. */
 public sealed interface Yaml {
@@ -26,7 +26,7 @@ public sealed interface Yaml {
     /** The value for an error message: quoted if it is harmless. */
     default String shown() {
         return switch (this) {
-            case Scalar scalar -> QuotableText.isName(scalar.text()) ? scalar.quoted() : scalar.length();
+            case Scalar scalar -> ConfigExcerptRedactor.isName(scalar.text()) ? scalar.quoted() : scalar.length();
             case Sequence list -> "a list";
             case Mapping mapping -> "a mapping";
             case Refused refused -> "a refused value";
@@ -82,7 +82,7 @@ public sealed interface Yaml {
                 boolean braced = found.group(1) != null;
                 String name = braced ? found.group(1) : found.group(2);
                 boolean known = (braced || found.group().length() == text.length() || name.matches("[A-Z0-9_]+"))
-                        && QuotableText.isKey(name.replaceFirst("[0-9]{1,2}$", ""));
+                        && ConfigExcerptRedactor.isKey(name.replaceFirst("[0-9]{1,2}$", ""));
                 return known ? "the variable " + (braced ? "${" + name + "}" : "$" + name) : "a variable in it";
             });
         }
@@ -94,7 +94,7 @@ public sealed interface Yaml {
 
         /** Describes the value by its length, for a message that must not quote it. */
         String length() {
-            return isText() ? QuotableText.length(text) : "a number of " + text.length() + " characters";
+            return isText() ? ConfigExcerptRedactor.length(text) : "a number of " + text.length() + " characters";
         }
 
         private boolean isText() {

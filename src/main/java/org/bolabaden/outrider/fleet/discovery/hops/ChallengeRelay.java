@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.routes.HopHeaders;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -47,7 +47,7 @@ public final class ChallengeRelay implements AutoCloseable {
     private static final int LAST_PORT = 65_535;
 
     private final Vertx vertx;
-    private final HttpCaller caller;
+    private final VertxHttpClient caller;
     private final AtomicInteger openRequests = new AtomicInteger();
     private volatile List<URI> edges = List.of();
     private Optional<HttpServer> server = Optional.empty();
@@ -58,7 +58,7 @@ public final class ChallengeRelay implements AutoCloseable {
      */
     public ChallengeRelay(Vertx vertx) {
         this.vertx = vertx;
-        this.caller = new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER);
+        this.caller = new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class ChallengeRelay implements AutoCloseable {
     public synchronized int open(Endpoint api, List<URI> nodes) throws IOException, InterruptedException {
         edges = List.copyOf(nodes);
         if (server.isEmpty()) {
-            server = Optional.of(HttpCaller.await(
+            server = Optional.of(VertxHttpClient.await(
                     listen(api.host(), Math.min(api.port() + ABOVE_API, LAST_PORT))
                             .recover(taken -> listen(api.host(), 0)),
                     DEADLINE));
@@ -126,7 +126,7 @@ public final class ChallengeRelay implements AutoCloseable {
     }
 
     private Future<String> ask(URI edge, String host, String token, String answerer) {
-        RequestOptions request = HttpCaller.request(HttpMethod.GET, edge.resolve(ChallengeRouters.PATH + token))
+        RequestOptions request = VertxHttpClient.request(HttpMethod.GET, edge.resolve(ChallengeRouters.PATH + token))
                 .putHeader("Host", host)
                 .putHeader(HopHeaders.HEADER, HopHeaders.LAST)
                 // This is no node's mark, which a challenge does not need: it only makes the other two headers count.

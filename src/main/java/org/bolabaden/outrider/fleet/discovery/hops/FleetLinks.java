@@ -16,7 +16,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ public final class FleetLinks implements AutoCloseable {
     private final EventSink events;
     private final FaultTracker<NodeName> slow = new FaultTracker<>();
 
-    private @Nullable HopChoices followed;
+    private @Nullable HopSelector followed;
 
     /**
      * The missing links and the dead nodes that an earlier process knew.
@@ -85,7 +85,7 @@ public final class FleetLinks implements AutoCloseable {
      *
      * @param targets the address at which each other node shows that it is alive
      */
-    public void follow(HopChoices fleet, PeerReachability contact, Map<NodeName, LivenessTarget> targets) {
+    public void follow(HopSelector fleet, PeerReachability contact, Map<NodeName, LivenessTarget> targets) {
         dead.follow(contact, targets);
         if (!fleet.equals(followed)) {
             hops.worker().wake();
@@ -109,7 +109,7 @@ public final class FleetLinks implements AutoCloseable {
     }
 
     /** Returns the thread of the hop tests, which the caller starts. */
-    public Worker worker() {
+    public PeriodicWorker worker() {
         return hops.worker();
     }
 

@@ -10,17 +10,17 @@ import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
  * PROXY hop. Pure.
  */
-public record HopAdvice(HopChoices fleet) {
+public record HopAdvice(HopSelector fleet) {
 
     /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
-    Stream<String> lines(EdgeSettings edge) {
+    Stream<String> lines(MultiHopTraefikSettings edge) {
         List<EdgeScheme> byHeaders = Stream.of(EdgeScheme.values())
                 .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
                 .toList();
@@ -127,7 +127,7 @@ public record HopAdvice(HopChoices fleet) {
                         takesProxy(scheme)
                                 ? ""
                                 : "give this node's Traefik "
-                                        + new HopObstacles(fleet).proxyLine(fleet.ownEntryPoint(scheme)),
+                                        + new HopUnavailableReasons(fleet).proxyLine(fleet.ownEntryPoint(scheme)),
                         withoutHaproxy().isEmpty()
                                 ? ""
                                 : "run a HAProxy with builtin:haproxy-tcp and haproxy.socket on "
@@ -161,7 +161,7 @@ public record HopAdvice(HopChoices fleet) {
                 + String.join(", ", fleet.nodes().ofAll()) + " to that list";
     }
 
-    private static Stream<String> limits(EdgeSettings edge) {
+    private static Stream<String> limits(MultiHopTraefikSettings edge) {
         return edge.limitsByAddress().stream()
                 .map(name -> "the rate limit " + name
                         + " counts all clients behind another node as one IP address: set up the PROXY hop, or give it sourceCriterion.requestHeaderName"
@@ -171,7 +171,7 @@ public record HopAdvice(HopChoices fleet) {
     private Stream<String> ownHop(NodeEntryPoint entryPoint) {
         NodeHop hop = fleet.to(entryPoint);
         if (fleet.masquerades(entryPoint)) {
-            return Stream.of(new HopObstacles(fleet).masquerading(entryPoint));
+            return Stream.of(new HopUnavailableReasons(fleet).masquerading(entryPoint));
         }
         if (hop.kind() != NodeHop.Kind.PROXY && fleet.wantsProxy(entryPoint)) {
             return Stream.of("requests for " + entryPoint.node() + " are forwarded without the client's address: "

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /** Says what this node has to test and to watch of its hops. Pure. */
-record HopProbeTargets(HopChoices choices) {
+record HopProbeTargets(HopSelector choices) {
     /** Describes the other nodes for the {@link BrokenLinkDetector}. */
     Map<NodeName, BrokenLinkDetector.Other> linked() {
         Map<NodeName, BrokenLinkDetector.Other> others = new TreeMap<>();

@@ -24,14 +24,14 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.links.NodeNameResolver;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
-import org.bolabaden.outrider.health.budget.EdgeBudgets;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Tests this node's connections to the other nodes, and saves the results as {@link KnownHops}. It has its own thread,
@@ -48,13 +48,13 @@ final class HopProber implements AutoCloseable {
     private final Runnable changed;
     private final HopsFile disk;
     private final StateWriter stateWriter;
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private volatile KnownHops known;
 
     // The fields below are used only by the worker's thread.
     private final String key;
     private final NodeNameResolver names;
-    private final EdgeBudgets budgets;
+    private final EdgeProbeBudgets budgets;
     private final EntryPointProbes owners;
     // These two take a time that grows with the square of the number of nodes.
     private final MemoizedResult<Set<String>> hosts = new MemoizedResult<>();
@@ -91,7 +91,7 @@ final class HopProber implements AutoCloseable {
         this.owners = new EntryPointProbes(known.results(), edges);
         this.budgets = edges.budgets();
         this.listener = new ListenerProbes(known.through(), budgets);
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "discovery-hops",
                 LONGEST_TURN,
                 PACE,
@@ -110,7 +110,7 @@ final class HopProber implements AutoCloseable {
         return known;
     }
 
-    Worker worker() {
+    PeriodicWorker worker() {
         return worker;
     }
 
@@ -127,7 +127,7 @@ final class HopProber implements AutoCloseable {
         publish(new KnownHops(key, resolved, known.results(), known.listener(), known.through(), known.faults()));
         Requests asked = questions.of(List.of(now, offersByNode, known), () -> {
             HopProbeTargets all =
-                    new HopProbeTargets(HopChoices.of(now.settings(), now.registry(), offersByNode, known));
+                    new HopProbeTargets(HopSelector.of(now.settings(), now.registry(), offersByNode, known));
             return new Requests(all, all.ownerQuestions());
         });
         Map<NodeEntryPoint, HopProbeResult> results = owners.run(asked.ofOwners());

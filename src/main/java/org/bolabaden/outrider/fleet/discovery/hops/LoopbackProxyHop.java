@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -18,10 +18,10 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * WebSockets of a {@code one-at-a-time} container take it too, so that HAProxy can end them. It is proven like the hop to another node.
  * A busy copy's visitors come back by it, or by headers. Pure.
  */
-public record LoopbackProxyHop(HopChoices hops) {
+public record LoopbackProxyHop(HopSelector hops) {
 
     /** Returns this node's entry points that have such a route, and are known to take the PROXY protocol from this node. */
-    public List<Forwarding.Target> targets() {
+    public List<NodeForwardingConfig.Target> targets() {
         return hops.targetsAmong(entryPointsOf(takesTurns().or(OfferedRoute::sticky)));
     }
 
@@ -37,9 +37,9 @@ public record LoopbackProxyHop(HopChoices hops) {
      * Returns this node's entry point as one more owner of a route, to be reached by the same kind of hop as the others. It is empty
      * unless the applications at all of them are then told the visitor's address.
      */
-    public Optional<Forwarding.Target> besideOwners(RouteVariant variant) {
+    public Optional<NodeForwardingConfig.Target> besideOwners(EntryPointForwarding variant) {
         NodeEntryPoint own = new NodeEntryPoint(hops.self(), variant.scheme());
-        if (variant.hopKind() != RouteVariant.HopKind.HEADERS) {
+        if (variant.hopKind() != EntryPointForwarding.HopKind.HEADERS) {
             return hops.targetsAmong(Stream.of(own)).stream().findFirst();
         }
         boolean told = Stream.concat(Stream.of(hops.self()), variant.edges().keySet().stream())
@@ -47,7 +47,7 @@ public record LoopbackProxyHop(HopChoices hops) {
         return hops.edge(own)
                 .filter(_ -> told)
                 .flatMap(edge -> hops.address(own)
-                        .map(address -> new Forwarding.Target(own.node(), own.scheme(), edge, address)));
+                        .map(address -> new NodeForwardingConfig.Target(own.node(), own.scheme(), edge, address)));
     }
 
     private boolean believesHeaders(NodeEntryPoint entryPoint) {

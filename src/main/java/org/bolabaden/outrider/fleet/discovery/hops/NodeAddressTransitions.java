@@ -91,7 +91,7 @@ public record NodeAddressTransitions(
         private KnownHops nextHops;
 
         Step(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
-            HopChoices choices = HopChoices.of(files.settings(), files.registry(), said, proven);
+            HopSelector choices = HopSelector.of(files.settings(), files.registry(), said, proven);
             this.peers = choices.nodes();
             this.words = new TreeMap<>(said);
             this.nextHops = proven;

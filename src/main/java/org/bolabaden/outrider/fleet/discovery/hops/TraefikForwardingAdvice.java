@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.EdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -21,13 +21,13 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
  * @param hasResolver true if it gets certificates for the names of other nodes
  */
-public record TraefikForwardingAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) {
+public record TraefikForwardingAdvice(MultiHopTraefikSettings edge, boolean tlsChallenge, boolean hasResolver) {
     // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
     /** Returns one line for each piece of advice. A node without peers gets none. */
-    public List<String> lines(HopChoices fleet, DiscoveryRules rules) {
+    public List<String> lines(HopSelector fleet, DiscoveryRules rules) {
         if (fleet.nodes().peers().isEmpty()) {
             return List.of();
         }
@@ -58,7 +58,7 @@ public record TraefikForwardingAdvice(EdgeSettings edge, boolean tlsChallenge, b
         return lines.stream();
     }
 
-    private Stream<String> uploads(HopChoices fleet) {
+    private Stream<String> uploads(HopSelector fleet) {
         return edge.readTimeout().stream()
                 .flatMap(own -> fleet.offers().entrySet().stream()
                         .filter(one -> !one.getValue().routes().isEmpty()
@@ -76,7 +76,7 @@ public record TraefikForwardingAdvice(EdgeSettings edge, boolean tlsChallenge, b
                                         .toSeconds() + "s, as on that node"));
     }
 
-    private static Stream<String> encodedCharacters(HopChoices fleet) {
+    private static Stream<String> encodedCharacters(HopSelector fleet) {
         return fleet.entryPoints()
                 .filter(entryPoint -> fleet.hasRoutes(entryPoint.node(), entryPoint.scheme()))
                 .flatMap(entryPoint -> {
@@ -101,7 +101,7 @@ public record TraefikForwardingAdvice(EdgeSettings edge, boolean tlsChallenge, b
      * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
      * exposes the name.
      */
-    private static Stream<String> privateNames(HopChoices fleet, DiscoveryRules rules) {
+    private static Stream<String> privateNames(HopSelector fleet, DiscoveryRules rules) {
         return fleet.offers().values().stream()
                 .flatMap(said -> said.routes().stream())
                 .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.budget.EdgeBudgets;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.engine.ProbeEngine;
@@ -62,7 +62,7 @@ public final class EdgeWatcher {
     private final Map<EdgeStateListener, Map<Endpoint, TlsHelloProbe>> greeting = new LinkedHashMap<>();
     private final Map<Endpoint, EdgeState> states = new HashMap<>();
     private final Map<Endpoint, Deadline> justGreeted = new HashMap<>();
-    private final EdgeBudgets budgets = new EdgeBudgets();
+    private final EdgeProbeBudgets budgets = new EdgeProbeBudgets();
     private final Set<Endpoint> awaited = ConcurrentHashMap.newKeySet();
     private Map<Endpoint, TlsHelloProbe> greeted = Map.of();
 
@@ -76,7 +76,7 @@ public final class EdgeWatcher {
     }
 
     /** Returns the budgets to which all other requests to the edges are charged. */
-    public EdgeBudgets budgets() {
+    public EdgeProbeBudgets budgets() {
         return budgets;
     }
 
@@ -182,7 +182,7 @@ public final class EdgeWatcher {
     }
 
     /** Tells the budget of a greeting. Timeouts count only at an edge that is known to answer greetings at all. */
-    private void measure(Endpoint edge, ProbeResult result, EdgeBudget budget) {
+    private void measure(Endpoint edge, ProbeResult result, EdgeProbeBudget budget) {
         ProbeResult.Timings took = result.timings();
         if (took.connect() == 0) {
             budget.missed();
@@ -201,7 +201,7 @@ public final class EdgeWatcher {
     }
 
     /** Finds out whether an edge that has missed the user's timeout answers later. */
-    private synchronized void greetPatiently(Endpoint edge, EdgeBudget budget) {
+    private synchronized void greetPatiently(Endpoint edge, EdgeProbeBudget budget) {
         TlsHelloProbe usual = greeted.get(edge);
         if (usual == null || !awaited.add(edge)) {
             return;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -86,7 +86,7 @@ public final class EntryPointProbes {
             return new Watched(
                     same.question(), same.schedule(), down && same.schedule().misses() > 0, same.due());
         }
-        Duration turn = edges.budgets().ofHost(question.address()).spend(EdgeBudget.Cost.LIGHT);
+        Duration turn = edges.budgets().ofHost(question.address()).spend(EdgeProbeBudget.Cost.LIGHT);
         Duration pause = Collections.max(List.of(schedule.pause(question.quiet()), turn));
         return new Watched(Optional.of(question), schedule, down, Deadline.after(pause));
     }

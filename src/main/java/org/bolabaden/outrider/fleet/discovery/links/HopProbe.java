@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.links;
 import java.util.Optional;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
@@ -18,11 +18,11 @@ final class HopProbe {
     private static final String OTHER_SOURCE = "192.0.2.78";
 
     private final Endpoint address;
-    private final EdgeBudget budget;
+    private final EdgeProbeBudget budget;
     private boolean unanswered;
 
     /** Prepares one test of that entry point. */
-    HopProbe(Endpoint address, EdgeBudget budget) {
+    HopProbe(Endpoint address, EdgeProbeBudget budget) {
         this.address = address;
         this.budget = budget;
     }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
-import org.bolabaden.outrider.health.budget.EdgeBudgets;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -36,7 +36,7 @@ public final class ListenerProbes {
     private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final Duration SLOWLY = Duration.ofSeconds(10);
 
-    private final EdgeBudgets budgets;
+    private final EdgeProbeBudgets budgets;
     private final Set<NodeEntryPoint> through;
     private final Map<NodeEntryPoint, String> faults = new TreeMap<>();
     private final Map<NodeEntryPoint, Retry> retries = new TreeMap<>();
@@ -57,7 +57,7 @@ public final class ListenerProbes {
     private record Retry(long failingSince, Deadline due) {}
 
     /** Starts with the peers' entry points that an earlier process reached through this node's HAProxy. */
-    public ListenerProbes(Set<NodeEntryPoint> known, EdgeBudgets budgets) {
+    public ListenerProbes(Set<NodeEntryPoint> known, EdgeProbeBudgets budgets) {
         this.budgets = budgets;
         this.through = new TreeSet<>(known);
     }
@@ -137,8 +137,8 @@ public final class ListenerProbes {
                 .map(Retry::failingSince)
                 .orElse(now);
         Duration pause = Duration.ofNanos(Math.clamp((now - since) / 10, QUICKLY.toNanos(), SLOWLY.toNanos()));
-        Duration turn = budgets.of(entryPoint.node()).spend(EdgeBudget.Cost.HANDSHAKE);
-        Duration ownTurn = budgets.own().spend(EdgeBudget.Cost.LIGHT);
+        Duration turn = budgets.of(entryPoint.node()).spend(EdgeProbeBudget.Cost.HANDSHAKE);
+        Duration ownTurn = budgets.own().spend(EdgeProbeBudget.Cost.LIGHT);
         retries.put(entryPoint, new Retry(since, Deadline.after(Collections.max(List.of(pause, turn, ownTurn)))));
         if (faults.containsKey(entryPoint) || now - since > SETTLING.toNanos()) {
             faults.put(entryPoint, why);

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.time.Deadline;
 
@@ -141,11 +141,11 @@ public final class PassthroughPortProbes {
         if (!due && !(answers && last.silent())) {
             return new Tried(last.settings(), last.schedule(), !answers, last.due());
         }
-        EdgeBudget budget = edges.budgets().ofHost(address);
+        EdgeProbeBudget budget = edges.budgets().ofHost(address);
         HopProbeSchedule schedule = last.schedule()
                 .after(answers ? new HopProbe(address, budget).ofPassedPort(port.number()) : Optional.empty(), true);
         Duration pause =
-                Collections.max(List.of(schedule.pause(question.quiet()), budget.spend(EdgeBudget.Cost.LIGHT)));
+                Collections.max(List.of(schedule.pause(question.quiet()), budget.spend(EdgeProbeBudget.Cost.LIGHT)));
         return new Tried(question.settings(), schedule, !answers, Deadline.after(pause));
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 
 /**
  * The conditions under which another node may forward a route's requests by the hop by headers, on which the owner sees
@@ -127,8 +127,8 @@ public record HeaderHopRequirements(
         return level == Level.UNKNOWN || (level == Level.ADDRESS && !excused);
     }
 
-    public ClientAddressNeeds terms() {
-        return new ClientAddressNeeds(
+    public ClientIpRequirements terms() {
+        return new ClientIpRequirements(
                 level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED && !excused);
     }
 }

@@ -33,7 +33,7 @@ public final class OfferValidator {
                 && route.variants().values().stream().allMatch(OfferValidator::canBe);
     }
 
-    private static boolean canBe(OfferedVariant variant) {
+    private static boolean canBe(OfferedSchemeRouter variant) {
         return isPriority(variant.priority())
                 && isPriority(variant.highest())
                 && (variant.tlsOptions().isEmpty() || isName(variant.tlsOptions()))

@@ -6,9 +6,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -40,13 +40,13 @@ public record OfferedRoute(
         ClaimedHost host,
         boolean whole,
         Optional<String> path,
-        RouteGuard guard,
+        GuardMiddlewareKind guard,
         boolean http2,
         boolean sticky,
-        Map<EdgeScheme, OfferedVariant> variants,
+        Map<EdgeScheme, OfferedSchemeRouter> variants,
         Instant since,
         Optional<Instant> gone,
-        Copies copies) {
+        ReplicaMode copies) {
 
     public OfferedRoute {
         if (variants.isEmpty()) {
@@ -64,10 +64,10 @@ public record OfferedRoute(
             ClaimedHost host,
             boolean whole,
             Optional<String> path,
-            RouteGuard guard,
+            GuardMiddlewareKind guard,
             boolean http2,
             boolean sticky,
-            Map<EdgeScheme, OfferedVariant> variants,
+            Map<EdgeScheme, OfferedSchemeRouter> variants,
             Instant since,
             Optional<Instant> gone) {
         this(
@@ -84,7 +84,7 @@ public record OfferedRoute(
                 variants,
                 since,
                 gone,
-                Copies.UNSAID);
+                ReplicaMode.UNSAID);
     }
 
     /**
@@ -92,10 +92,10 @@ public record OfferedRoute(
      * login.
      */
     public boolean login() {
-        return guard != RouteGuard.NONE;
+        return guard != GuardMiddlewareKind.NONE;
     }
 
-    public Optional<OfferedVariant> variant(EdgeScheme scheme) {
+    public Optional<OfferedSchemeRouter> variant(EdgeScheme scheme) {
         return Optional.ofNullable(variants.get(scheme));
     }
 
@@ -169,7 +169,7 @@ public record OfferedRoute(
      * whether it may keep the hop by headers after an upgrade ({@link HeaderHopRequirements#excused}).
      */
     OfferedRoute after(OfferedRoute known) {
-        Map<EdgeScheme, OfferedVariant> next = new EnumMap<>(variants);
+        Map<EdgeScheme, OfferedSchemeRouter> next = new EnumMap<>(variants);
         next.replaceAll((scheme, variant) -> known.variant(scheme)
                 .map(before -> variant.with(variant.needs().after(before.needs()), variant.highest()))
                 .orElse(variant));
@@ -185,8 +185,8 @@ public record OfferedRoute(
     }
 
     /** Returns a copy of the route that is served by that scheme too. */
-    public OfferedRoute with(EdgeScheme scheme, OfferedVariant variant) {
-        Map<EdgeScheme, OfferedVariant> next = new EnumMap<>(variants);
+    public OfferedRoute with(EdgeScheme scheme, OfferedSchemeRouter variant) {
+        Map<EdgeScheme, OfferedSchemeRouter> next = new EnumMap<>(variants);
         next.put(scheme, variant);
         return with(next, since, gone);
     }
@@ -195,7 +195,7 @@ public record OfferedRoute(
     OfferedRoute withoutRedirect() {
         boolean onlyRedirects = mainScheme() == EdgeScheme.HTTPS
                 && variant(EdgeScheme.HTTP)
-                        .filter(OfferedVariant::beforeRedirect)
+                        .filter(OfferedSchemeRouter::beforeRedirect)
                         .isEmpty();
         return onlyRedirects ? at(EdgeScheme.HTTPS) : this;
     }
@@ -205,12 +205,12 @@ public record OfferedRoute(
         return with(Map.of(scheme, variant(scheme).orElseThrow()), since, gone);
     }
 
-    public OfferedRoute with(Copies said) {
+    public OfferedRoute with(ReplicaMode said) {
         return new OfferedRoute(
                 router, service, port, rule, host, whole, path, guard, http2, sticky, variants, since, gone, said);
     }
 
-    private OfferedRoute with(Map<EdgeScheme, OfferedVariant> otherVariants, Instant first, Optional<Instant> end) {
+    private OfferedRoute with(Map<EdgeScheme, OfferedSchemeRouter> otherVariants, Instant first, Optional<Instant> end) {
         return new OfferedRoute(
                 router,
                 service,

@@ -46,7 +46,7 @@ public final class OffersJson {
         offers.closed().forEach(into.putArray("closed")::add);
         ArrayNode home = into.putArray("home");
         offers.home().forEach(router -> write(router, home.addObject()));
-        offers.facts().ifPresent(facts -> EdgeFactsJson.write(facts, into.putObject("facts")));
+        offers.facts().ifPresent(facts -> TraefikEdgeSettingsJson.write(facts, into.putObject("facts")));
         if (!offers.passed().equals(PassthroughOffers.NONE)) {
             PassthroughJson.write(offers.passed(), into.putObject("passed"));
         }
@@ -54,7 +54,7 @@ public final class OffersJson {
 
     private static boolean isGuarded(OfferedRoute route) {
         return route.variants().values().stream()
-                .map(OfferedVariant::needs)
+                .map(OfferedSchemeRouter::needs)
                 .anyMatch(needs -> needs.ownerOnly()
                         || !(needs.excused() || needs.repeated().isEmpty()));
     }
@@ -95,7 +95,7 @@ public final class OffersJson {
                         Optional.of(Duration.ofSeconds(
                                         from.path("read_timeout_seconds").asInt()))
                                 .filter(Duration::isPositive),
-                        EdgeFactsJson.read(from.path("facts")),
+                        TraefikEdgeSettingsJson.read(from.path("facts")),
                         PassthroughJson.read(from.path("passed"))));
     }
 

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -51,7 +51,7 @@ public final class RouteJson {
                 .put(
                         "priority",
                         route.variants().values().stream()
-                                .mapToInt(OfferedVariant::priority)
+                                .mapToInt(OfferedSchemeRouter::priority)
                                 .min()
                                 .orElseThrow())
                 .put("secure", route.variant(EdgeScheme.HTTPS).isPresent())
@@ -68,11 +68,11 @@ public final class RouteJson {
         if (route.copies().isSaid()) {
             into.withObjectProperty("notes").put("copies", route.copies().word());
         }
-        if (route.guard() == RouteGuard.LOGIN) {
+        if (route.guard() == GuardMiddlewareKind.LOGIN) {
             into.withObjectProperty("notes").put("guard", route.guard().word());
         }
         if (route.variant(EdgeScheme.HTTP)
-                .filter(OfferedVariant::beforeRedirect)
+                .filter(OfferedSchemeRouter::beforeRedirect)
                 .isPresent()) {
             into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
         }
@@ -91,7 +91,7 @@ public final class RouteJson {
      * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
      * of routes.
      */
-    private static void write(OfferedVariant variant, ObjectNode into) {
+    private static void write(OfferedSchemeRouter variant, ObjectNode into) {
         HeaderHopRequirements needs = variant.needs();
         into.put("priority", variant.priority());
         if (variant.highest() != variant.priority()) {
@@ -133,22 +133,22 @@ public final class RouteJson {
                             ? Optional.of(Instant.parse(from.path("gone").asText()))
                             : Optional.empty());
             return Optional.of(route.with(
-                            Copies.reported(from.path("notes").path("copies").asText())))
+                            ReplicaMode.reported(from.path("notes").path("copies").asText())))
                     .filter(OfferValidator::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
         }
     }
 
-    private static RouteGuard guard(JsonNode route) {
+    private static GuardMiddlewareKind guard(JsonNode route) {
         if (!route.path("login").asBoolean()) {
-            return RouteGuard.NONE;
+            return GuardMiddlewareKind.NONE;
         }
-        return route.at("/notes/guard").asText().equals(RouteGuard.LOGIN.word()) ? RouteGuard.LOGIN : RouteGuard.OTHER;
+        return route.at("/notes/guard").asText().equals(GuardMiddlewareKind.LOGIN.word()) ? GuardMiddlewareKind.LOGIN : GuardMiddlewareKind.OTHER;
     }
 
-    private static Map<EdgeScheme, OfferedVariant> variants(JsonNode route) {
-        Map<EdgeScheme, OfferedVariant> variants = new EnumMap<>(EdgeScheme.class);
+    private static Map<EdgeScheme, OfferedSchemeRouter> variants(JsonNode route) {
+        Map<EdgeScheme, OfferedSchemeRouter> variants = new EnumMap<>(EdgeScheme.class);
         int priority = route.path("priority").asInt();
         for (EdgeScheme scheme : EdgeScheme.values()) {
             if (route.path("legs").has(scheme.word())) {
@@ -158,7 +158,7 @@ public final class RouteJson {
                             .asBoolean()) {
                 variants.put(
                         scheme,
-                        new OfferedVariant(
+                        new OfferedSchemeRouter(
                                 priority,
                                 priority,
                                 "",
@@ -188,7 +188,7 @@ public final class RouteJson {
                 .toList();
     }
 
-    private static OfferedVariant closedIfUnknown(OfferedVariant variant, JsonNode route, JsonNode from) {
+    private static OfferedSchemeRouter closedIfUnknown(OfferedSchemeRouter variant, JsonNode route, JsonNode from) {
         List<String> unknown = new ArrayList<>(UnknownJsonKeys.beyond(route, OF_ROUTE));
         unknown.addAll(UnknownJsonKeys.beyond(from, OF_VARIANT));
         if (!LEVELS.contains(from.path("needs").asText("nothing"))) {
@@ -204,9 +204,9 @@ public final class RouteJson {
                         variant.highest());
     }
 
-    private static OfferedVariant variant(JsonNode from) {
+    private static OfferedSchemeRouter variant(JsonNode from) {
         int priority = from.path("priority").asInt();
-        return new OfferedVariant(
+        return new OfferedSchemeRouter(
                 priority,
                 from.path("highest").asInt(priority),
                 from.path("tls_options").asText(),

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -163,7 +163,7 @@ final class EntryPointRouters {
      * @param offered tells whether another router is shared for that host too, so that its address list is enforced
      *     separately
      */
-    OfferedVariant variant(Router router, String host, Predicate<Router> offered) {
+    OfferedSchemeRouter variant(Router router, String host, Predicate<Router> offered) {
         List<Router> taking = mayTake(host).filter(this::has).toList();
         // The forwarding node may parse a path differently from the owner, so a lower router may get the request here.
         // Find the lowest priority that it can fall to: that of a shared router for the whole host.
@@ -187,7 +187,7 @@ final class EntryPointRouters {
                     ? Math.max(highest, other.priority())
                     : highest;
         }
-        return new OfferedVariant(
+        return new OfferedSchemeRouter(
                 router.priority(), highest, tlsOptions(router), needs.withExactEntryPoint(differsAtRival(host)));
     }
 

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements.Level;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
@@ -125,13 +125,13 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         return service.type().equals("internal") ? HeaderHopRequirements.NONE : unknownKeys(service, "the service");
     }
 
-    private HeaderHopRequirements unknownKeys(Element element, String kind) {
+    private HeaderHopRequirements unknownKeys(ConfigElement element, String kind) {
         return element.unknownKeys().isEmpty() || rules.isHarmless(element.name())
                 ? HeaderHopRequirements.NONE
                 : HeaderHopRequirements.of(Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
     }
 
-    private static String unknown(Element element) {
+    private static String unknown(ConfigElement element) {
         return " has a key that Outrider does not know (" + String.join(", ", element.unknownKeys()) + ")";
     }
 
@@ -248,13 +248,13 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
      * Returns the kind of middleware, such as a login, that may answer in place of the application when a request
      * passes one of these middleware chains.
      */
-    static RouteGuard guardOf(List<RequestChain> passages) {
+    static GuardMiddlewareKind guardOf(List<RequestChain> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.middlewares().stream())
                 .filter(one -> one.guards() && !isList(one))
-                .map(one -> one.type().matches("(basic|digest|forward)auth") ? RouteGuard.LOGIN : RouteGuard.OTHER)
+                .map(one -> one.type().matches("(basic|digest|forward)auth") ? GuardMiddlewareKind.LOGIN : GuardMiddlewareKind.OTHER)
                 .max(Comparator.naturalOrder())
-                .orElse(RouteGuard.NONE);
+                .orElse(GuardMiddlewareKind.NONE);
     }
 
     private static String fingerprint(Middleware middleware) {

@@ -24,11 +24,11 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param names the rules of services.yaml for hosts
  * @param copies the labels' {@code X-Outrider-Copies} settings
  */
-public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config, CopiesLabels copies) {
+public record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config, ReplicaModeLabels copies) {
     private static final int LONGEST_ERROR = 300;
 
     public LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config) {
-        this(self, names, config, CopiesLabels.of(config, names));
+        this(self, names, config, ReplicaModeLabels.of(config, names));
     }
 
     /** Returns why the router is not shared, whichever entry point it listens at; empty if it can be shared. */

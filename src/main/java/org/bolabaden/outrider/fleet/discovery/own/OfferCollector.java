@@ -20,7 +20,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
@@ -219,7 +219,7 @@ final class OfferCollector {
     private void offer(Router router, ClaimedHost host, EntryPointRouters entryPoint) {
         Rule rule = HostPatterns.restricted(router.rule().orElseThrow(), host).orElseThrow();
         String name = HostPatterns.example(rule, host).orElse(host.sample());
-        OfferedVariant variant = entryPoint
+        OfferedSchemeRouter variant = entryPoint
                 .variant(router, name, other -> other.equals(router) || isOffered(other, name))
                 .guardedBy(guards(router, host, name, entryPoint));
         List<RequestChain> passages = entryPoint.passages(router);
@@ -283,8 +283,8 @@ final class OfferCollector {
         return route.with(
                 EdgeScheme.HTTP,
                 route.variant(EdgeScheme.HTTP)
-                        .map(OfferedVariant::asBeforeRedirect)
-                        .orElse(new OfferedVariant(priority, priority, "", HeaderHopRequirements.NONE)));
+                        .map(OfferedSchemeRouter::asBeforeRedirect)
+                        .orElse(new OfferedSchemeRouter(priority, priority, "", HeaderHopRequirements.NONE)));
     }
 
     /**
@@ -296,9 +296,9 @@ final class OfferCollector {
                 .thenComparing(route ->
                         -route.variant(route.mainScheme()).orElseThrow().priority());
         OfferedRoute first = leading.compare(one, other) <= 0 ? one : other;
-        Optional<OfferedVariant> plain = Stream.of(one, other)
+        Optional<OfferedSchemeRouter> plain = Stream.of(one, other)
                 .flatMap(route -> route.variant(EdgeScheme.HTTP).stream())
-                .max(Comparator.comparingInt(OfferedVariant::priority));
+                .max(Comparator.comparingInt(OfferedSchemeRouter::priority));
         // A route is compared by the guards of its main scheme alone.
         return plain.map(variant -> first.with(
                         EdgeScheme.HTTP,

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikService;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -63,7 +63,7 @@ public record OwnContainer(
         return new OwnContainer(
                 ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
                 ports.stream().distinct().sorted().toList(),
-                HeaderHopPolicy.guardOf(passages) != RouteGuard.NONE,
+                HeaderHopPolicy.guardOf(passages) != GuardMiddlewareKind.NONE,
                 passages.stream()
                         .flatMap(passage -> passage.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SharingPolicy;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
@@ -23,7 +23,7 @@ public record PassthroughSharingRules(
     }
 
     @Override
-    public Copies copies(String host) {
+    public ReplicaMode copies(String host) {
         return local.copies().ofHost(host);
     }
 

@@ -18,9 +18,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.RuleRepair;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.names.HostName;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
@@ -51,7 +51,7 @@ public record RefusedRouters(
     private static final int MAX_NAMED = 5;
 
     /** Returns one fault for each host of each such router. */
-    public List<NameFault> all() {
+    public List<HostNameFault> all() {
         List<Router> routers = Stream.concat(
                         traefik.http().routers().values().stream(), traefik.tcp().routers().values().stream())
                 .filter(router -> !router.provider().equals("internal"))
@@ -66,7 +66,7 @@ public record RefusedRouters(
                 .collect(Collectors.toSet());
         return faulty.stream()
                 .flatMap(router ->
-                        names(router).stream().map(host -> new NameFault(host, fault(router, !served.contains(host)))))
+                        names(router).stream().map(host -> new HostNameFault(host, fault(router, !served.contains(host)))))
                 .distinct()
                 .toList();
     }
@@ -105,9 +105,9 @@ public record RefusedRouters(
                 .toList();
     }
 
-    private StepFault fault(Router router, boolean outage) {
+    private RequestPathStepFault fault(Router router, boolean outage) {
         if (router.enabled() && hasOldPattern(router)) {
-            return new StepFault(
+            return new RequestPathStepFault(
                     RequestPathStep.OWNER_ROUTER,
                     "old_syntax",
                     "a rule in the syntax of Traefik 2",
@@ -118,7 +118,7 @@ public record RefusedRouters(
                             .orElseGet(() -> set(router, "ruleSyntax", "v2")),
                     false);
         }
-        return new StepFault(
+        return new RequestPathStepFault(
                 RequestPathStep.OWNER_ROUTER,
                 "refused",
                 router.enabled() ? "a router with an unknown entry point" : "a router that Traefik refuses",

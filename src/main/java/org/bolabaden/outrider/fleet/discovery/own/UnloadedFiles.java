@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.UserDynamicFile;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /**
  * Compares the user's files with the routers that Traefik has. One file that Traefik cannot use makes it ignore every later change of
@@ -29,7 +29,7 @@ public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikC
             " Until then, Traefik ignores all changes in that directory, including Outrider's.";
 
     /** Returns a fault for each file that Traefik refuses, and for each host that a file names and Traefik lacks. */
-    public List<NameFault> all() {
+    public List<HostNameFault> all() {
         if (files.isEmpty()) {
             return List.of();
         }
@@ -39,29 +39,29 @@ public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikC
                 .collect(Collectors.toSet());
         Optional<UserDynamicFile> broken =
                 files.stream().filter(file -> file.brokenLine().isPresent()).findFirst();
-        List<NameFault> faults = new ArrayList<>();
+        List<HostNameFault> faults = new ArrayList<>();
         for (UserDynamicFile file : files) {
             List<String> missing =
                     file.hosts().stream().filter(host -> !loaded.contains(host)).toList();
             boolean isBroken = file.brokenLine().isPresent();
-            missing.forEach(host -> faults.add(new NameFault(
+            missing.forEach(host -> faults.add(new HostNameFault(
                     host,
                     (isBroken ? Optional.of(file) : broken)
                             .map(one -> invalid(one, true))
                             .orElseGet(() -> notLoaded(file)))));
             if (isBroken && missing.isEmpty()) {
-                faults.add(new NameFault(String.valueOf(file.path().getFileName()), invalid(file, false)));
+                faults.add(new HostNameFault(String.valueOf(file.path().getFileName()), invalid(file, false)));
             }
         }
         return faults.isEmpty() ? withoutRouters().stream().toList() : faults;
     }
 
     /** Finds the file to blame while no router is missing. One with a mistake comes before those that only wait behind it. */
-    private Optional<NameFault> withoutRouters() {
+    private Optional<HostNameFault> withoutRouters() {
         return first(this::mistake).or(() -> first(this::missing));
     }
 
-    private Optional<NameFault> first(Function<UserDynamicFile, Optional<String>> finder) {
+    private Optional<HostNameFault> first(Function<UserDynamicFile, Optional<String>> finder) {
         return files.stream()
                 .flatMap(file -> finder.apply(file).map(why -> refused(file, why)).stream())
                 .findFirst();
@@ -76,13 +76,13 @@ public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikC
     }
 
     private static String quotable(String path) {
-        return Stream.of(path.split("\\.", -1)).map(QuotableText::part).collect(Collectors.joining("."));
+        return Stream.of(path.split("\\.", -1)).map(ConfigExcerptRedactor::part).collect(Collectors.joining("."));
     }
 
     /** A key that Outrider does not know is no mistake beside a Traefik that shows such keys itself. */
     private boolean knowsNewerKeys() {
         return Stream.of(traefik.http(), traefik.tcp())
-                .<Map<String, ? extends Element>>flatMap(
+                .<Map<String, ? extends ConfigElement>>flatMap(
                         all -> Stream.of(all.routers(), all.services(), all.middlewares()))
                 .anyMatch(elements -> elements.values().stream()
                         .anyMatch(one -> one.provider().equals(FileAdapter.PROVIDER)
@@ -98,10 +98,10 @@ public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikC
                 .map(name -> "defines " + name + ", which Traefik has not loaded");
     }
 
-    private NameFault refused(UserDynamicFile file, String why) {
-        return new NameFault(
+    private HostNameFault refused(UserDynamicFile file, String why) {
+        return new HostNameFault(
                 String.valueOf(file.path().getFileName()),
-                new StepFault(
+                new RequestPathStepFault(
                         RequestPathStep.OWNER_ROUTER,
                         "invalid_file",
                         "an error that stops Traefik's file provider",
@@ -110,9 +110,9 @@ public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikC
                         false));
     }
 
-    private StepFault invalid(UserDynamicFile file, boolean outage) {
+    private RequestPathStepFault invalid(UserDynamicFile file, boolean outage) {
         int line = file.brokenLine().orElse(0);
-        return new StepFault(
+        return new RequestPathStepFault(
                 RequestPathStep.OWNER_ROUTER,
                 "invalid_file",
                 outage ? "a router that Traefik has not loaded" : "an error that stops Traefik's file provider",
@@ -121,8 +121,8 @@ public record UnloadedFiles(NodeName self, List<UserDynamicFile> files, TraefikC
                 outage);
     }
 
-    private StepFault notLoaded(UserDynamicFile file) {
-        return new StepFault(
+    private RequestPathStepFault notLoaded(UserDynamicFile file) {
+        return new RequestPathStepFault(
                 RequestPathStep.OWNER_ROUTER,
                 "file_not_loaded",
                 "a router that Traefik has not loaded",

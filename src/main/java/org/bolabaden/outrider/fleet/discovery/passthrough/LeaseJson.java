@@ -6,25 +6,25 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.json.SkippableRecord;
 import org.bolabaden.outrider.support.names.HostName;
 
-/** A {@link Lease} as JSON. A lease with an invalid name, port or node is left out of its list. */
+/** A {@link SniForwardingLease} as JSON. A lease with an invalid name, port or node is left out of its list. */
 @RegisterForReflection
 record LeaseJson(String host, int port, String node, long id, long depth) implements SkippableRecord {
     private static final int MAX = 50_000;
     private static final int HIGHEST_PORT = 65_535;
 
-    static List<LeaseJson> of(List<Lease> leases) {
+    static List<LeaseJson> of(List<SniForwardingLease> leases) {
         return leases.stream()
                 .map(lease -> new LeaseJson(
                         lease.name().host(), lease.name().port(), lease.node().value(), lease.id(), lease.depth()))
                 .toList();
     }
 
-    static List<Lease> toLeases(List<LeaseJson> list) {
+    static List<SniForwardingLease> toLeases(List<LeaseJson> list) {
         return list.stream()
                 .filter(one -> SniConditions.isHost(one.host) && one.port > 0 && one.port <= HIGHEST_PORT)
                 .limit(MAX)
                 .filter(one -> HostName.isValid(one.node))
-                .map(one -> new Lease(
+                .map(one -> new SniForwardingLease(
                         new SniName(one.host, one.port), new NodeName(one.node), one.id, Math.clamp(one.depth, 0, 2)))
                 .toList();
     }

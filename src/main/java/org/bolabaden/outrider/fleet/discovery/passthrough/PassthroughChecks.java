@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -29,7 +29,7 @@ final class PassthroughChecks {
     private final PassthroughPortProbes tester;
     private final ContainerChecks containers = new ContainerChecks();
     private final Runnable changed;
-    private final Worker worker;
+    private final PeriodicWorker worker;
 
     private volatile Optional<Work> work = Optional.empty();
     private volatile PassthroughPortProbes.Results portTests;
@@ -54,7 +54,7 @@ final class PassthroughChecks {
         this.portTests = new PassthroughPortProbes.Results(proven, Set.of());
         this.listening = listening;
         this.changed = changed;
-        this.worker = new Worker(
+        this.worker = new PeriodicWorker(
                 "discovery-passed",
                 LONGEST_TURN,
                 PACE,
@@ -85,7 +85,7 @@ final class PassthroughChecks {
         return listening;
     }
 
-    Worker worker() {
+    PeriodicWorker worker() {
         return worker;
     }
 

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /** The source of the {@link PassthroughFacts}: it saves the leases, tests connections, and asks Traefik what it has loaded. */
 public final class PassthroughFactSource implements AutoCloseable {
@@ -148,7 +148,7 @@ public final class PassthroughFactSource implements AutoCloseable {
     }
 
     /** Returns the thread of the connection tests, which the caller starts. */
-    public Worker worker() {
+    public PeriodicWorker worker() {
         return checks.worker();
     }
 

@@ -29,7 +29,7 @@ public record PassthroughFile(Path path) {
             implements JsonRecord {
         Content toContent() {
             return new Content(
-                    new Leases(
+                    new SniForwardingLeases(
                             serial,
                             LeaseJson.toLeases(asked),
                             LeaseJson.toLeases(ending),
@@ -45,8 +45,8 @@ public record PassthroughFile(Path path) {
     @RegisterForReflection
     private record TestedPort(String address, int port, int entryPort) {}
 
-    public record Content(Leases leases, Set<PassthroughPortProbes.Port> proven) {
-        static final Content NOTHING = new Content(Leases.NONE, Set.of());
+    public record Content(SniForwardingLeases leases, Set<PassthroughPortProbes.Port> proven) {
+        static final Content NOTHING = new Content(SniForwardingLeases.NONE, Set.of());
     }
 
     static PassthroughFile in(Path stateDirectory) {
@@ -60,7 +60,7 @@ public record PassthroughFile(Path path) {
 
     /** Writes the file atomically. It is on the disk when this method returns. */
     void write(Content content) throws IOException {
-        Leases leases = content.leases();
+        SniForwardingLeases leases = content.leases();
         FILE.write(
                 path,
                 new Stored(

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.HostName;
 
@@ -71,14 +71,14 @@ public final class PassthroughJson {
         }
     }
 
-    static void write(Leases leases, ObjectNode into) {
+    static void write(SniForwardingLeases leases, ObjectNode into) {
         into.put("serial", leases.serial()).put("retired", leases.retired());
         write(leases.asked(), into.putArray("asked"));
         write(leases.ending(), into.putArray("ending"));
         write(leases.granted(), into.putArray("granted"));
     }
 
-    private static void write(List<Lease> leases, ArrayNode into) {
+    private static void write(List<SniForwardingLease> leases, ArrayNode into) {
         leases.forEach(lease -> write(lease.name(), into)
                 .put("node", lease.node().value())
                 .put("id", lease.id())
@@ -105,8 +105,8 @@ public final class PassthroughJson {
                 Instant.ofEpochMilli(from.path("gone").asLong()));
     }
 
-    static Leases leases(JsonNode from) {
-        return new Leases(
+    static SniForwardingLeases leases(JsonNode from) {
+        return new SniForwardingLeases(
                 from.path("serial").asLong(),
                 list(from.path("asked")),
                 list(from.path("ending")),
@@ -114,10 +114,10 @@ public final class PassthroughJson {
                 from.path("retired").asLong());
     }
 
-    private static List<Lease> list(JsonNode list) {
+    private static List<SniForwardingLease> list(JsonNode list) {
         return named(list)
                 .filter(one -> HostName.isValid(one.path("node").asText()))
-                .map(one -> new Lease(
+                .map(one -> new SniForwardingLease(
                         name(one),
                         new NodeName(one.path("node").asText()),
                         one.path("id").asLong(),
@@ -147,7 +147,7 @@ public final class PassthroughJson {
                         .valueStream()
                         .map(PassthroughJson::printable)
                         .toList(),
-                Copies.reported(from.at("/notes/copies").asText()),
+                ReplicaMode.reported(from.at("/notes/copies").asText()),
                 MisdirectedRequestPaths.orWholeHost(from.at("/notes/paths")
                         .valueStream()
                         .map(PassthroughJson::paths)

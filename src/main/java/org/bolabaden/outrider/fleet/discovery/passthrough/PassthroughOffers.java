@@ -19,17 +19,17 @@ import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
  */
 public final class PassthroughOffers {
     /** The offers of a node without passed names, or of a release that passes nothing through. */
-    public static final PassthroughOffers NONE = new PassthroughOffers(List.of(), Leases.NONE);
+    public static final PassthroughOffers NONE = new PassthroughOffers(List.of(), SniForwardingLeases.NONE);
 
     private final List<SniClaim> claims;
     private final List<RecentlyStoppedSni> stopped;
-    private final Leases leases;
+    private final SniForwardingLeases leases;
 
-    PassthroughOffers(List<SniClaim> claims, Leases leases) {
+    PassthroughOffers(List<SniClaim> claims, SniForwardingLeases leases) {
         this(claims, List.of(), leases);
     }
 
-    PassthroughOffers(List<SniClaim> claims, List<RecentlyStoppedSni> stopped, Leases leases) {
+    PassthroughOffers(List<SniClaim> claims, List<RecentlyStoppedSni> stopped, SniForwardingLeases leases) {
         this.stopped = List.copyOf(stopped);
         this.claims = List.copyOf(claims);
         this.leases = leases;
@@ -73,7 +73,7 @@ public final class PassthroughOffers {
                 .toList();
     }
 
-    Leases leases() {
+    SniForwardingLeases leases() {
         return leases;
     }
 

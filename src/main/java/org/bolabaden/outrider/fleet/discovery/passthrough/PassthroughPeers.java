@@ -25,9 +25,9 @@ public record PassthroughPeers(
         Map<NodeName, Peer> peers,
         Map<NodeName, Set<String>> refused,
         List<String> addresses,
-        Outages outages,
+        PassthroughOutages outages,
         List<String> former,
-        Relays relays) {
+        HaproxyRelays relays) {
 
     /** Describes a fleet that has removed no node, seen from a node without relays. */
     public PassthroughPeers(
@@ -36,8 +36,8 @@ public record PassthroughPeers(
             Map<NodeName, Peer> peers,
             Map<NodeName, Set<String>> refused,
             List<String> addresses,
-            Outages outages) {
-        this(self, members, peers, refused, addresses, outages, List.of(), Relays.NONE);
+            PassthroughOutages outages) {
+        this(self, members, peers, refused, addresses, outages, List.of(), HaproxyRelays.NONE);
     }
 
     /** Returns this fleet with those addresses of removed nodes. */
@@ -54,7 +54,7 @@ public record PassthroughPeers(
     }
 
     /** Returns this fleet as a node with those relays sees it. */
-    public PassthroughPeers with(Relays own) {
+    public PassthroughPeers with(HaproxyRelays own) {
         return new PassthroughPeers(self, members, peers, refused, addresses, outages, former, own);
     }
 
@@ -78,9 +78,9 @@ public record PassthroughPeers(
         return refused.getOrDefault(node, Set.of()).contains(name.host());
     }
 
-    Map<NodeName, Leases> leases() {
-        Map<NodeName, Leases> all = new TreeMap<>();
-        members.forEach(node -> all.put(node, Leases.NONE));
+    Map<NodeName, SniForwardingLeases> leases() {
+        Map<NodeName, SniForwardingLeases> all = new TreeMap<>();
+        members.forEach(node -> all.put(node, SniForwardingLeases.NONE));
         peers.forEach((node, peer) -> all.put(node, peer.offers().leases()));
         return all;
     }

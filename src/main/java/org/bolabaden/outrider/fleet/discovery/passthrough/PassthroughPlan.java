@@ -31,7 +31,7 @@ final class PassthroughPlan {
      */
     record Outcome(
             PassthroughRouters routers,
-            List<PassthroughName> names,
+            List<SniRouteStatus> names,
             List<PassthroughCopies> copies,
             Map<SniName, String> lasting) {}
 
@@ -48,13 +48,13 @@ final class PassthroughPlan {
                 .toList();
     }
 
-    Leases.Input input(long loaded) {
+    SniForwardingLeases.Input input(long loaded) {
         Map<SniName, List<NodeName>> wanted = new HashMap<>();
         choices.forEach(choice -> wanted.put(
                 choice.name(),
                 choice.wanted().stream().map(SniClaimingNode::node).toList()));
         Set<SniName> claimed = sharedHere().map(SniRouteDecision::name).collect(Collectors.toSet());
-        return new Leases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
+        return new SniForwardingLeases.Input(fleet.self(), wanted, claimed, fleet.leases(), loaded);
     }
 
     /** Returns true if other nodes, present or removed, may pass connections here. */
@@ -144,11 +144,11 @@ final class PassthroughPlan {
                 .flatMap(SniRouteDecision::turn);
     }
 
-    Outcome outcome(Leases leases, PassthroughPortProbes.Results portTests, Set<Endpoint> listening) {
+    Outcome outcome(SniForwardingLeases leases, PassthroughPortProbes.Results portTests, Set<Endpoint> listening) {
         Map<SniName, Set<NodeName>> usable = leases.usable(fleet.self(), fleet.leases());
         Map<SniName, PassthroughRouters.Tcp> tcp = new TreeMap<>();
         List<PassthroughRouters.Misdirected> misdirected = new ArrayList<>();
-        List<PassthroughName> names = new ArrayList<>();
+        List<SniRouteStatus> names = new ArrayList<>();
         List<PassthroughCopies> copies = new ArrayList<>();
         List<PassthroughRouters.Tcp> aboveLabels =
                 new ArrayList<>(closedToFormerNodes().toList());

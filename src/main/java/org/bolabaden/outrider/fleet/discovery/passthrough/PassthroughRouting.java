@@ -10,7 +10,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /**
  * Decides this node's claims, leases and routers for the names that are passed through. Immutable and pure.
  *
- * <p>Routers and offers follow the leases that are on the disk, as {@link Leases} needs to rule out loops. New leases only go into
+ * <p>Routers and offers follow the leases that are on the disk, as {@link SniForwardingLeases} needs to rule out loops. New leases only go into
  * {@link #toStore}, and count in the decision after they were saved.
  */
 public final class PassthroughRouting {
@@ -23,7 +23,7 @@ public final class PassthroughRouting {
     private final PassthroughOffers offers;
     private final PassthroughFile.Content toStore;
     private final PassthroughFacts facts;
-    private final List<Relay> relays;
+    private final List<HaproxyRelay> relays;
 
     private PassthroughRouting(
             Optional<LocalSniClaims> local,
@@ -32,7 +32,7 @@ public final class PassthroughRouting {
             PassthroughPeers fleet,
             PassthroughFacts facts,
             Instant now) {
-        Leases stored = facts.stored().leases();
+        SniForwardingLeases stored = facts.stored().leases();
         this.local = local;
         this.facts = facts;
         this.offers = new PassthroughOffers(claims, stopped, stored);
@@ -40,7 +40,7 @@ public final class PassthroughRouting {
         Optional<PassthroughPlan> acting = facts.purging() ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
-                .map(relay -> new Relay(relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
+                .map(relay -> new HaproxyRelay(relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
         long loaded = local.filter(LocalSniClaims::writesRouters).isPresent()
@@ -91,7 +91,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns for each passed name where this node sends its connections, or why it cannot. */
-    public List<PassthroughName> names() {
+    public List<SniRouteStatus> names() {
         return outcome.map(PassthroughPlan.Outcome::names).orElse(List.of());
     }
 
@@ -101,7 +101,7 @@ public final class PassthroughRouting {
     }
 
     /** Returns the relays for HAProxy, each with its turn. */
-    public List<Relay> relays() {
+    public List<HaproxyRelay> relays() {
         return relays;
     }
 
@@ -131,7 +131,7 @@ public final class PassthroughRouting {
     /** Returns the leases that the owners remember of this node, brought up to date; empty if they remember none. */
     Optional<PassthroughFile.Content> recalled(Instant now) {
         return plan.map(known -> known.input(UNSEEN)).flatMap(input -> {
-            Leases leases = Leases.recalled(input);
+            SniForwardingLeases leases = SniForwardingLeases.recalled(input);
             return leases.asked().isEmpty()
                     ? Optional.empty()
                     : Optional.of(new PassthroughFile.Content(

@@ -8,10 +8,10 @@ import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
 import org.bolabaden.outrider.support.names.Endpoint;
 
 /**
- * Leads the connections for one name through its {@link Relay}, as far as HAProxy is seen to listen. Otherwise they go directly. Pure.
+ * Leads the connections for one name through its {@link HaproxyRelay}, as far as HAProxy is seen to listen. Otherwise they go directly. Pure.
  *
  * <p>Those for this node's own copy go to HAProxy and back, and then meet the label's router, of which Outrider copies nothing. A TCP
- * rule can tell the second pass only by the client's address, so that becomes {@link Relay#RETURNED}. A router that uses the address is
+ * rule can tell the second pass only by the client's address, so that becomes {@link HaproxyRelay#RETURNED}. A router that uses the address is
  * therefore left alone.
  *
  * @param listening the relays' addresses at which HAProxy takes connections
@@ -26,7 +26,7 @@ record RelayRouting(SniRouteDecision choice, Set<Endpoint> listening, Passthroug
         return choice.fleet()
                 .relays()
                 .of(choice.name())
-                .flatMap(Relay::own)
+                .flatMap(HaproxyRelay::own)
                 .map(link -> new PassthroughPortProbes.Port(
                         link.entryPoint(), choice.name().port()));
     }
@@ -43,8 +43,8 @@ record RelayRouting(SniRouteDecision choice, Set<Endpoint> listening, Passthroug
                                                         + " may need the client's address, so Traefik connects straight to this node's copy"));
     }
 
-    private Stream<Relay.Link> links() {
-        Relays relays = choice.fleet().relays();
+    private Stream<HaproxyRelay.Link> links() {
+        HaproxyRelays relays = choice.fleet().relays();
         return relays.of(choice.name()).stream()
                 .flatMap(relay -> relay.links().stream())
                 .filter(link -> relays.reached() && listening.contains(link.bind()));
@@ -67,16 +67,16 @@ record RelayRouting(SniRouteDecision choice, Set<Endpoint> listening, Passthroug
                 .flatMap(link -> choice.entryPoint()
                         .map(at -> new PassthroughRouters.Tcp(
                                 PassthroughRouters.OWN + choice.name(),
-                                choice.own().orElseThrow().rule() + " && !ClientIP(`" + Relay.RETURNED + "`)",
+                                choice.own().orElseThrow().rule() + " && !ClientIP(`" + HaproxyRelay.RETURNED + "`)",
                                 at.aboveTcp(choice.name().host()),
                                 at.name(),
                                 Optional.of(link.bind()))));
     }
 
-    private Optional<Relay.Link> ownLink() {
+    private Optional<HaproxyRelay.Link> ownLink() {
         return ownPort(choice)
                 .filter(portTests.trusting()::contains)
-                .flatMap(_ -> links().filter(Relay.Link::own).findFirst());
+                .flatMap(_ -> links().filter(HaproxyRelay.Link::own).findFirst());
     }
 
     /** Returns why some connections at this node would outlast a change of turn; empty if none would. */

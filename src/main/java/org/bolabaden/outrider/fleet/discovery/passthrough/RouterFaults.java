@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.traefik.model.ChainResolver;
-import org.bolabaden.outrider.fleet.traefik.model.Element;
+import org.bolabaden.outrider.fleet.traefik.model.ConfigElement;
 import org.bolabaden.outrider.fleet.traefik.model.Middleware;
 import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.RequestChain;
@@ -56,11 +56,11 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                     ? Optional.of(router.shortName() + " leads to Traefik's own service " + router.service())
                     : Optional.empty();
         }
-        return Stream.<Stream<? extends Element>>of(
+        return Stream.<Stream<? extends ConfigElement>>of(
                         Stream.of(router),
                         passages(router).flatMap(passage -> passage.middlewares().stream()),
                         services(router))
-                .<Element>flatMap(elements -> elements)
+                .<ConfigElement>flatMap(elements -> elements)
                 .filter(element -> !element.unknownKeys().isEmpty())
                 .findFirst()
                 .map(element -> element.name() + " has a key that Outrider does not know ("

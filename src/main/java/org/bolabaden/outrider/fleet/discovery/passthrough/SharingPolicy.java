@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.fleet.discovery.passthrough;
 
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 
@@ -20,5 +20,5 @@ public interface SharingPolicy {
     boolean writesRouters();
 
     /** Returns what this node's labels say about copies of the host on other nodes. */
-    Copies copies(String host);
+    ReplicaMode copies(String host);
 }

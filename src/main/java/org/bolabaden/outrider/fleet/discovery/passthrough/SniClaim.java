@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 
 /**
@@ -29,7 +29,7 @@ public record SniClaim(
         boolean internal,
         Instant since,
         List<String> guards,
-        Copies copies,
+        ReplicaMode copies,
         List<MisdirectedRequestPaths> paths) {
     public SniClaim {
         guards = List.copyOf(guards);
@@ -48,7 +48,7 @@ public record SniClaim(
             boolean internal,
             Instant since,
             List<String> guards,
-            Copies copies) {
+            ReplicaMode copies) {
         this(
                 name,
                 kind,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 
 /**
@@ -85,8 +85,8 @@ record SniRouteDecision(
     }
 
     /** Returns the strictest setting for copies that any claimant has. */
-    Copies copies() {
-        return Copies.strictest(Stream.concat(own.stream(), others.stream().map(SniClaimingNode::claim))
+    ReplicaMode copies() {
+        return ReplicaMode.strictest(Stream.concat(own.stream(), others.stream().map(SniClaimingNode::claim))
                 .map(SniClaim::copies));
     }
 

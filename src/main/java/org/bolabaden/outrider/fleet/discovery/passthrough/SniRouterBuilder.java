@@ -21,7 +21,7 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param granted the owners whose lease this node has
  */
 record SniRouterBuilder(
-        SniRouteDecision choice, Leases leases, Set<NodeName> granted, PassthroughPortProbes.Results portTests) {
+        SniRouteDecision choice, SniForwardingLeases leases, Set<NodeName> granted, PassthroughPortProbes.Results portTests) {
     private static final String CONTAINER_DOWN = "its container does not accept connections";
 
     /**
@@ -147,7 +147,7 @@ record SniRouterBuilder(
                         && at.httpsNaming(choice.name().host()).isEmpty());
     }
 
-    Optional<PassthroughName> shown() {
+    Optional<SniRouteStatus> shown() {
         NodeName self = choice.fleet().self();
         List<NodeName> nodes = Stream.concat(
                         choice.own().map(any -> self).stream(),
@@ -155,17 +155,17 @@ record SniRouterBuilder(
                 .toList();
         if (foreign().isEmpty() && choice.isKeptOut()) {
             return choice.own()
-                    .map(claim -> new PassthroughName(
+                    .map(claim -> new SniRouteStatus(
                             claim.name(), claim.kind(), claim.rule(), nodes, Optional.empty(), whyNoTarget()));
         }
         if (foreign().isEmpty()) {
             return choice.own()
                     .filter(claim -> claim.isShared() || !choice.others().isEmpty())
-                    .map(claim -> new PassthroughName(
+                    .map(claim -> new SniRouteStatus(
                             claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
         }
         return foreign()
-                .map(owner -> new PassthroughName(
+                .map(owner -> new SniRouteStatus(
                         choice.name(),
                         owner.claim().kind(),
                         owner.claim().rule(),
@@ -228,7 +228,7 @@ record SniRouterBuilder(
     }
 
     private PassthroughCopies.Copy copy(SniClaimingNode owner, Optional<NodeName> chosen) {
-        Outages outages = choice.fleet().outages();
+        PassthroughOutages outages = choice.fleet().outages();
         boolean drained = outages.isDrained(owner.node(), choice.name());
         boolean gets = chosen.equals(Optional.of(owner.node()));
         boolean inUse = gets || leases.isEnding(choice.name(), owner.node());

@@ -4,7 +4,7 @@
  *
  * <p>In come this node's Traefik and what the other nodes claim. Out go this node's own claims, and a file of TCP
  * routers that hand a connection to the owner with the visitor's address. No connection is passed to a node that is not
- * proven to believe that address, and none without that node's {@linkplain Leases lease}, which rules out loops.
+ * proven to believe that address, and none without that node's {@linkplain SniForwardingLeases lease}, which rules out loops.
  *
  * <ul>
  *   <li>As an owner, {@code LocalSniClaims} sorts the routers into claims and unshared routers.

@@ -36,7 +36,7 @@ public record CompetingRouter(String rule, int priority, Kind kind) {
     /** Returns all routers for one host at one entry point, as this node sees them. */
     static List<CompetingRouter> of(NodeName self, EdgeScheme scheme, HostOffers host) {
         List<NodeOffers.HomeRouter> refused =
-                new LocalOnlyRefusals(self, host).refused(scheme).toList();
+                new LocalOnlyDenyRules(self, host).refused(scheme).toList();
         Stream<CompetingRouter> routes = host.routes().entrySet().stream()
                 .flatMap(node -> node.getValue().stream()
                         .flatMap(route -> route.variant(scheme).stream()

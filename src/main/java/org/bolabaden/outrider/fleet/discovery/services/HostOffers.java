@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.bolabaden.outrider.fleet.traefik.model.TlsOptions;
@@ -93,7 +93,7 @@ record HostOffers(
                         allRoutes()
                                 .filter(route -> route.gone().isEmpty())
                                 .flatMap(route -> route.variant(EdgeScheme.HTTPS).stream())
-                                .map(OfferedVariant::tlsOptions),
+                                .map(OfferedSchemeRouter::tlsOptions),
                         allHome().filter(TcpRouterHosts::servesHttps).map(NodeOffers.HomeRouter::tlsOptions))
                 .distinct()
                 .toList();

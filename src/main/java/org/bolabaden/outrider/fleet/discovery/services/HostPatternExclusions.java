@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.HostClaim;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers.HomeRouter;
@@ -24,7 +24,7 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.RecentlyStoppedSni;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
@@ -39,7 +39,7 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param files the registry of services.yaml, with the services of Outrider's own labels
  */
-record HostPatternExclusions(NodeName self, Map<NodeName, NodeOffers> offers, Registry files, List<Refusal> refused) {
+record HostPatternExclusions(NodeName self, Map<NodeName, NodeOffers> offers, Registry files, List<RejectedClaim> refused) {
 
     // Traefik compiles each matcher anew at every change, so names share one.
     private static final int NAMES_IN_A_MATCHER = 50;
@@ -100,19 +100,19 @@ record HostPatternExclusions(NodeName self, Map<NodeName, NodeOffers> offers, Re
     }
 
     /** Narrows a router that refuses a pattern's requests in the same way. */
-    Forwarding.Closed narrow(Forwarding.Closed closed) {
+    NodeForwardingConfig.Closed narrow(NodeForwardingConfig.Closed closed) {
         return without(closed, of(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority())));
     }
 
     /** Narrows a router that stands just above this node's own label, and must leave that label nothing. */
-    Forwarding.Closed narrowAboveLabel(Forwarding.Closed closed) {
+    NodeForwardingConfig.Closed narrowAboveLabel(NodeForwardingConfig.Closed closed) {
         return without(
                 closed, justAbove(new Ranked(closed.host(), closed.rule(), closed.scheme(), closed.priority() - 1)));
     }
 
-    private static Forwarding.Closed without(Forwarding.Closed closed, List<String> rules) {
+    private static NodeForwardingConfig.Closed without(NodeForwardingConfig.Closed closed, List<String> rules) {
         String others = rules.stream().map(rule -> " && !(" + rule + ")").collect(Collectors.joining());
-        return new Forwarding.Closed(
+        return new NodeForwardingConfig.Closed(
                 closed.host(), closed.rule() + others, closed.scheme(), closed.priority(), closed.tlsOptions());
     }
 
@@ -188,7 +188,7 @@ record HostPatternExclusions(NodeName self, Map<NodeName, NodeOffers> offers, Re
 
     private boolean isRefused(NodeName node, OfferedRoute route) {
         return refused.stream()
-                .map(Refusal::claim)
+                .map(RejectedClaim::claim)
                 .anyMatch(claim ->
                         claim.node().equals(node) && claim.requests().rule().equals(route.rule()));
     }

@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
-public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
+public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<RejectedClaim> refused) {
     /**
      * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
      * node refuses their requests, which would otherwise reach the owner's unguarded router.
      */
     Stream<UnservedRoute> unserved() {
         return refused.stream()
-                .filter(refusal -> refusal.kind() == Refusal.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
+                .filter(refusal -> refusal.kind() == RejectedClaim.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
                         .map(requests ->
                                 new UnservedRoute(requests, refusal.claim().node(), refusal.reason())));
@@ -40,16 +40,16 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
                     case NOT_LISTED -> !wouldBeOpened(refusal.claim());
                     case WRITTEN, CONTESTED -> false;
                 })
-                .map(Refusal::claim)
+                .map(RejectedClaim::claim)
                 .forEach(claim -> hosts.computeIfPresent(
                         claim.host(),
                         (_, host) -> host.without(claim.node(), claim.requests().rule())));
     }
 
     /** Returns routers that refuse the visitors of this node's second copies, where no route leads them to the holder. */
-    Stream<Forwarding.Closed> secondCopies(Collection<Service> served) {
+    Stream<NodeForwardingConfig.Closed> secondCopies(Collection<Service> served) {
         return refused.stream()
-                .filter(refusal -> refusal.kind() == Refusal.Kind.SECOND_COPY
+                .filter(refusal -> refusal.kind() == RejectedClaim.Kind.SECOND_COPY
                         && refusal.claim().node().equals(self))
                 .flatMap(refusal -> closed(refusal.claim()))
                 .filter(own -> served.stream()
@@ -57,7 +57,7 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
                         .filter(route -> route.rule().equals(own.rule()))
                         .flatMap(route -> route.variants().stream())
                         .noneMatch(variant -> variant.scheme() == own.scheme() && variant.priority() > own.priority()))
-                .map(own -> new Forwarding.Closed(
+                .map(own -> new NodeForwardingConfig.Closed(
                         own.host(),
                         own.rule(),
                         own.scheme(),
@@ -74,16 +74,16 @@ public record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusa
                                 && route.rule().equals(claim.requests().rule()));
     }
 
-    private static Stream<Forwarding.Closed> closed(Claim claim) {
+    private static Stream<NodeForwardingConfig.Closed> closed(Claim claim) {
         return claim.requests().priorities().entrySet().stream()
-                .map(variant -> new Forwarding.Closed(
+                .map(variant -> new NodeForwardingConfig.Closed(
                         claim.host(), claim.requests().rule(), variant.getKey(), variant.getValue()));
     }
 
     /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
     public Stream<LocalOnlyRouter> atHome(List<OfferedRoute> own) {
         return refused.stream()
-                .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != Refusal.Kind.WRITTEN)
+                .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != RejectedClaim.Kind.WRITTEN)
                 .flatMap(refusal -> own.stream()
                         .filter(route -> route.gone().isEmpty()
                                 && route.host().equals(refusal.claim().host())

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
@@ -43,18 +43,18 @@ public final class RouteEvents {
     }
 
     /** Returns {@code route_moved} for each host that has newly passed from a dead node to a living one. */
-    public static List<Event> moved(List<Refusal> before, List<Refusal> after) {
+    public static List<Event> moved(List<RejectedClaim> before, List<RejectedClaim> after) {
         Map<String, String> replaced = replaced(after);
         return FaultTracker.Changes.between(replaced(before).keySet(), replaced.keySet()).begun().stream()
                 .map(host -> Event.warn("route_moved").service(host).reason(replaced.getOrDefault(host, "")))
                 .toList();
     }
 
-    private static Map<String, String> replaced(List<Refusal> refused) {
+    private static Map<String, String> replaced(List<RejectedClaim> refused) {
         return refused.stream()
-                .filter(refusal -> refusal.kind() == Refusal.Kind.REPLACED)
+                .filter(refusal -> refusal.kind() == RejectedClaim.Kind.REPLACED)
                 .collect(Collectors.toMap(
-                        refusal -> refusal.claim().host().text(), Refusal::reason, (first, _) -> first));
+                        refusal -> refusal.claim().host().text(), RejectedClaim::reason, (first, _) -> first));
     }
 
     private static String contest(SharedRoute route) {

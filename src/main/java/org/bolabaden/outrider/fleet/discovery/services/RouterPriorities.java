@@ -7,11 +7,11 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferValidator;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.services.CompetingRouter.Kind;
 
 /**
@@ -49,7 +49,7 @@ record RouterPriorities(
                 CompetingRouter.of(self, scheme, host),
                 host.allRoutes()
                         .flatMap(route -> route.variant(scheme).stream())
-                        .anyMatch(OfferedVariant::beforeRedirect));
+                        .anyMatch(OfferedSchemeRouter::beforeRedirect));
     }
 
     /**
@@ -125,7 +125,7 @@ record RouterPriorities(
      * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
      * visitor's address as the route requires; empty if the route does not depend on that address.
      */
-    Optional<RouteVariant.Guard> guard(SharedRoute shared) {
+    Optional<EntryPointForwarding.Guard> guard(SharedRoute shared) {
         return own(shared)
                 .flatMap(label -> label.variant(scheme))
                 .filter(variant -> variant.needs().terms().matter())
@@ -141,7 +141,7 @@ record RouterPriorities(
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
-                    return new RouteVariant.Guard(priority, variant.needs().terms(), except);
+                    return new EntryPointForwarding.Guard(priority, variant.needs().terms(), except);
                 });
     }
 
@@ -153,7 +153,7 @@ record RouterPriorities(
     private IntStream claims(SharedRoute shared) {
         return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
                 .flatMap(route -> route.variant(scheme).stream())
-                .mapToInt(OfferedVariant::priority);
+                .mapToInt(OfferedSchemeRouter::priority);
     }
 
     /**
@@ -198,7 +198,7 @@ record RouterPriorities(
                 .filter(label -> !shared.apart().containsKey(self)
                         && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
                 .flatMap(label -> label.variant(scheme))
-                .map(OfferedVariant::priority);
+                .map(OfferedSchemeRouter::priority);
     }
 
     /**

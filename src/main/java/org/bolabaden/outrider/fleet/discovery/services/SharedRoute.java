@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -25,7 +25,7 @@ public record SharedRoute(
         Map<NodeName, OfferedRoute> owners,
         Map<NodeName, OfferedRoute> apart,
         List<NodeName> listed,
-        Copies copies) {
+        ReplicaMode copies) {
     /** Returns the first owner's offer. All owners agree in everything that matters. */
     public OfferedRoute route() {
         return owners.values().iterator().next();

@@ -14,13 +14,13 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -36,9 +36,9 @@ import org.bolabaden.outrider.support.names.HostName;
  * @param containers this node's containers, by the keys of their routes
  */
 record SharedRouteServiceBuilder(
-        NodeSettings settings, DiscoveryRules rules, HopChoices hops, Map<String, OwnContainer> containers) {
+        NodeSettings settings, DiscoveryRules rules, HopSelector hops, Map<String, OwnContainer> containers) {
 
-    Service of(SharedRoute shared, List<RouteVariant> variants) {
+    Service of(SharedRoute shared, List<EntryPointForwarding> variants) {
         DiscoveredHostSettings wanted = rules.of(shared.route().host().text());
         Map<BackendId, Backend> backends = new LinkedHashMap<>();
         shared.owners().forEach((node, own) -> {
@@ -115,7 +115,7 @@ record SharedRouteServiceBuilder(
         return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
     }
 
-    private DiscoveredRoute route(SharedRoute shared, List<RouteVariant> variants, DiscoveredHostSettings wanted) {
+    private DiscoveredRoute route(SharedRoute shared, List<EntryPointForwarding> variants, DiscoveredHostSettings wanted) {
         OfferedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),

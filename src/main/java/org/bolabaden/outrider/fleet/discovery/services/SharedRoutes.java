@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -31,7 +31,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param routes sorted by the names of their services
  * @param refused the claims that get no visitors from other nodes
  */
-public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
+public record SharedRoutes(List<SharedRoute> routes, List<RejectedClaim> refused) {
 
     private static final int LONGEST_NAME = 253;
 
@@ -44,22 +44,22 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
      */
     public static SharedRoutes of(Map<Claim, OfferedRoute> offered, Ownership owners, Registry files) {
         Ownership ownership = owners.ofTraefik();
-        Map<ClaimedHost, List<Refusal>> refused = ownership.refused().stream()
+        Map<ClaimedHost, List<RejectedClaim>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
-        Map<ClaimedHost, Copies> copies = copies(ownership);
+        Map<ClaimedHost, ReplicaMode> copies = copies(ownership);
         Set<ServiceName> taken = new HashSet<>(files.services().keySet());
         List<SharedRoute> routes = new ArrayList<>();
         for (List<Claim> twins : oldestFirst(ownership)) {
             ClaimedHost host = twins.getFirst().host();
             ServiceName name = name(offer(oldest(twins), offered), taken);
             taken.add(name);
-            Copies said = Objects.requireNonNull(copies.get(host));
+            ReplicaMode said = Objects.requireNonNull(copies.get(host));
             routes.add(new SharedRoute(
                     name,
                     byNode(twins, offered, said.takesTurns() ? new LinkedHashMap<>() : new TreeMap<>()),
                     byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
                     refused.getOrDefault(host, List.of()).stream()
-                                    .anyMatch(refusal -> refusal.kind() == Refusal.Kind.SECOND_COPY
+                                    .anyMatch(refusal -> refusal.kind() == RejectedClaim.Kind.SECOND_COPY
                                             && refusal.claim().hasRuleOf(twins.getFirst()))
                             ? twins.stream().map(Claim::node).toList()
                             : files.discovery().of(host.text()).nodes(),
@@ -70,11 +70,11 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
     }
 
     /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
-    private static Map<ClaimedHost, Copies> copies(Ownership ownership) {
-        Map<ClaimedHost, Copies> copies = new HashMap<>();
+    private static Map<ClaimedHost, ReplicaMode> copies(Ownership ownership) {
+        Map<ClaimedHost, ReplicaMode> copies = new HashMap<>();
         ownership.served().stream()
                 .flatMap(List::stream)
-                .forEach(claim -> copies.merge(claim.host(), claim.copies(), Copies::stricter));
+                .forEach(claim -> copies.merge(claim.host(), claim.copies(), ReplicaMode::stricter));
         return copies;
     }
 
@@ -93,11 +93,11 @@ public record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
      * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
      * Containers on dead nodes that have been replaced are left out.
      */
-    private static List<Claim> apart(List<Claim> twins, List<Refusal> refused) {
+    private static List<Claim> apart(List<Claim> twins, List<RejectedClaim> refused) {
         return refused.stream()
-                .filter(refusal -> refusal.kind() != Refusal.Kind.REPLACED)
+                .filter(refusal -> refusal.kind() != RejectedClaim.Kind.REPLACED)
                 .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
-                .map(Refusal::claim)
+                .map(RejectedClaim::claim)
                 .filter(twins.getFirst()::hasRuleOf)
                 .toList();
     }

@@ -12,13 +12,13 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
@@ -28,7 +28,7 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -41,7 +41,7 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
 public record SharedServices(
-        List<SharedRoute> routes, List<UnservedRoute> unserved, List<Refusal> refused, Registry registry) {
+        List<SharedRoute> routes, List<UnservedRoute> unserved, List<RejectedClaim> refused, Registry registry) {
 
     /**
      * Discovery's knowledge of the fleet.
@@ -64,7 +64,7 @@ public record SharedServices(
      * @param files the registry of services.yaml, with the services of Outrider's own labels
      */
     public static SharedServices of(
-            NodeSettings settings, Registry files, Input known, HopChoices hops, SharedRoutes all) {
+            NodeSettings settings, Registry files, Input known, HopSelector hops, SharedRoutes all) {
         NameOwners owners = new NameOwners(files, known.nodes());
         RefusedClaims refused = new RefusedClaims(hops.self(), all.routes(), all.refused());
         Map<ClaimedHost, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
@@ -76,13 +76,13 @@ public record SharedServices(
         List<SharedRoute> routes = new ArrayList<>();
         List<UnservedRoute> unserved = new ArrayList<>(refused.unserved().toList());
         for (SharedRoute shared : all.routes()) {
-            List<RouteVariant> variants = new ArrayList<>();
+            List<EntryPointForwarding> variants = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
             for (EdgeScheme scheme : EdgeScheme.values()) {
                 if (tcp.take(shared.route().host(), scheme)) {
                     continue;
                 }
-                RouteVariants choice = new RouteVariants(
+                EntryPointForwardingPlanner choice = new EntryPointForwardingPlanner(
                         hops,
                         shared,
                         scheme,
@@ -99,11 +99,11 @@ public record SharedServices(
                                 .of(shared, variants));
             }
         }
-        Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
+        Stream<NodeForwardingConfig.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty()
                         && owners.isLeftToLabels(host.getKey().text()))
-                .flatMap(host -> new LocalOnlyRefusals(hops.self(), host.getValue()).closed());
-        List<Forwarding.Closed> closed = distinct(Stream.concat(
+                .flatMap(host -> new LocalOnlyDenyRules(hops.self(), host.getValue()).closed());
+        List<NodeForwardingConfig.Closed> closed = distinct(Stream.concat(
                         unserved.stream()
                                 .map(UnservedRoute::requests)
                                 .filter(one -> mustBeRefused(one, all))
@@ -114,13 +114,13 @@ public record SharedServices(
                 .filter(one -> !tcp.take(one.host(), one.scheme()))
                 .map(one -> withOwnersOptions(one, hosts, hops)));
         unserved.addAll(yielded);
-        Forwarding forwarding = forwarding(settings, hops, closed, known)
+        NodeForwardingConfig forwarding = forwarding(settings, hops, closed, known)
                 .withWaysBack(new SpilloverRoutes(settings, hops, known.containers()).of(routes, discovered));
         return new SharedServices(routes, unserved, all.refused(), with(files, discovered, forwarding));
     }
 
     /** An open pattern that cannot be passed on leaves its requests to the lower routers, as it does while it is not shared. */
-    private static boolean mustBeRefused(Forwarding.Closed requests, SharedRoutes all) {
+    private static boolean mustBeRefused(NodeForwardingConfig.Closed requests, SharedRoutes all) {
         return !requests.host().isPattern()
                 || all.routes().stream()
                         .map(SharedRoute::route)
@@ -129,8 +129,8 @@ public record SharedServices(
     }
 
     /** Adds the TLS options that the host has at its owners, if this node defines them and they ask for no client certificate. */
-    private static Forwarding.Closed withOwnersOptions(
-            Forwarding.Closed closed, Map<ClaimedHost, HostOffers> hosts, HopChoices hops) {
+    private static NodeForwardingConfig.Closed withOwnersOptions(
+            NodeForwardingConfig.Closed closed, Map<ClaimedHost, HostOffers> hosts, HopSelector hops) {
         if (closed.scheme() != EdgeScheme.HTTPS) {
             return closed;
         }
@@ -141,26 +141,26 @@ public record SharedServices(
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
                 .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
                 .filter(defined::contains);
-        return new Forwarding.Closed(closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
+        return new NodeForwardingConfig.Closed(closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
     }
 
     /**
      * Removes duplicates among the routers that refuse requests, keeping the highest priority for each rule and scheme.
      * Several nodes may cause the same refusal.
      */
-    private static List<Forwarding.Closed> distinct(Stream<Forwarding.Closed> closed) {
-        Map<String, Forwarding.Closed> first = new LinkedHashMap<>();
+    private static List<NodeForwardingConfig.Closed> distinct(Stream<NodeForwardingConfig.Closed> closed) {
+        Map<String, NodeForwardingConfig.Closed> first = new LinkedHashMap<>();
         closed.forEach(one -> first.merge(
                 one.scheme() + one.rule(), one, (known, other) -> other.priority() > known.priority() ? other : known));
         return List.copyOf(first.values());
     }
 
-    private static Forwarding forwarding(
-            NodeSettings settings, HopChoices hops, List<Forwarding.Closed> closed, Input known) {
-        List<Forwarding.Target> targets = hops.targets();
+    private static NodeForwardingConfig forwarding(
+            NodeSettings settings, HopSelector hops, List<NodeForwardingConfig.Closed> closed, Input known) {
+        List<NodeForwardingConfig.Target> targets = hops.targets();
         Optional<DiscoverySettings> listening = targets.isEmpty() ? Optional.empty() : settings.discovery();
-        return new Forwarding(
-                listening.map(wanted -> new Forwarding.Listener(
+        return new NodeForwardingConfig(
+                listening.map(wanted -> new NodeForwardingConfig.Listener(
                         wanted.hopBind(),
                         known.hops().key(),
                         NodeCaCertificates.copy(settings),
@@ -175,7 +175,7 @@ public record SharedServices(
                 hops.marks());
     }
 
-    private static Registry with(Registry files, Map<ServiceName, Service> discovered, Forwarding forwarding) {
+    private static Registry with(Registry files, Map<ServiceName, Service> discovered, NodeForwardingConfig forwarding) {
         if (discovered.isEmpty()
                 && forwarding.listener().isEmpty()
                 && forwarding.closed().isEmpty()) {

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.LoopbackProxyHop;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -24,15 +24,15 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
  *
  * @param containers this node's containers, by the keys of their routes
  */
-record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, OwnContainer> containers) {
+record SpilloverRoutes(NodeSettings settings, HopSelector hops, Map<String, OwnContainer> containers) {
 
-    /** Returns the value of {@link Forwarding#waysBack}. */
-    Map<ServiceName, List<Forwarding.Target>> of(List<SharedRoute> routes, Map<ServiceName, Service> services) {
-        Map<ServiceName, List<Forwarding.Target>> ways = new HashMap<>();
+    /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
+    Map<ServiceName, List<NodeForwardingConfig.Target>> of(List<SharedRoute> routes, Map<ServiceName, Service> services) {
+        Map<ServiceName, List<NodeForwardingConfig.Target>> ways = new HashMap<>();
         for (SharedRoute shared : routes) {
             OfferedRoute own = shared.owners().get(hops.self());
             if (own != null && shared.owners().size() > 1 && mayShare(shared, own)) {
-                List<Forwarding.Target> back = Objects.requireNonNull(services.get(shared.name())).route().stream()
+                List<NodeForwardingConfig.Target> back = Objects.requireNonNull(services.get(shared.name())).route().stream()
                         .flatMap(route -> route.variants().stream())
                         .flatMap(variant -> wayBack(own, variant).stream())
                         .toList();
@@ -60,10 +60,10 @@ record SpilloverRoutes(NodeSettings settings, HopChoices hops, Map<String, OwnCo
         return !template.kind().equals(template.input());
     }
 
-    private Optional<Forwarding.Target> wayBack(OfferedRoute own, RouteVariant variant) {
+    private Optional<NodeForwardingConfig.Target> wayBack(OfferedRoute own, EntryPointForwarding variant) {
         return own.variant(variant.scheme())
                 .filter(_ -> variant.above().isPresent() && !variant.edges().isEmpty())
-                .filter(offered -> variant.hopKind() != RouteVariant.HopKind.HEADERS
+                .filter(offered -> variant.hopKind() != EntryPointForwarding.HopKind.HEADERS
                         || (offered.needs().level() == HeaderHopRequirements.Level.NOTHING
                                 && !offered.needs().excused()))
                 .flatMap(_ -> new LoopbackProxyHop(hops).besideOwners(variant));

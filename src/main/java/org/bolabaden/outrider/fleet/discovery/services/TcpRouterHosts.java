@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -68,7 +68,7 @@ public record TcpRouterHosts(Set<String> hosts) {
                         && hosts.contains(route.host().text()))
                 .limit(1)
                 .map(node -> new UnservedRoute(
-                        new Forwarding.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),
+                        new NodeForwardingConfig.Closed(route.host(), route.rule(), EdgeScheme.HTTPS, 0),
                         node,
                         "a TCP router of this node has the same host name, and takes precedence"));
     }

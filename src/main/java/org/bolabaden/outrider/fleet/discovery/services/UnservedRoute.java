@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.fleet.discovery.services;
 
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
 /**
@@ -10,4 +10,4 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param node the node that has the route
  * @param reason the cause and its remedies
  */
-public record UnservedRoute(Forwarding.Closed requests, NodeName node, String reason) {}
+public record UnservedRoute(NodeForwardingConfig.Closed requests, NodeName node, String reason) {}

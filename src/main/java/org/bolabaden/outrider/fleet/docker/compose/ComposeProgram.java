@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.support.json.JsonTrees;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Lets Docker Compose resolve a project's files. {@code config} changes nothing and needs no running Docker.
@@ -59,8 +59,8 @@ public record ComposeProgram(List<List<String>> commands) {
                 file -> words.addAll(List.of("--file", file.toAbsolutePath().toString())));
         words.addAll(List.of("--profile", "*", "config", "--format", "json"));
         words.addAll(List.of(options));
-        try (Commands commands = new Commands(new Commands.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
-            return commands.run(words, environment, LIMIT) instanceof Commands.Result.Ended ended && ended.exit() == 0
+        try (ProcessRunner commands = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
+            return commands.run(words, environment, LIMIT) instanceof ProcessRunner.Result.Ended ended && ended.exit() == 0
                     ? Optional.of(ended.output())
                     : Optional.empty();
         }

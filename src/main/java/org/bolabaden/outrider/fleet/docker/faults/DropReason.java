@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.fleet.docker.Container;
 import org.bolabaden.outrider.fleet.docker.DeclaredRouter;
 import org.bolabaden.outrider.fleet.docker.LabelSpellChecker;
@@ -151,7 +151,7 @@ record DropReason(String kind, String why, String next) {
                         + asked.name() + " does not say which to use",
                 set(
                         asked.prefix() + "service",
-                        NearestName.of(asked.name(), services).orElse("SERVICE"))));
+                        SpellingSuggester.of(asked.name(), services).orElse("SERVICE"))));
     }
 
     private static Optional<DropReason> notEnabled(Container container) {

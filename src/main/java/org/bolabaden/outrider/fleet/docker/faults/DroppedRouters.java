@@ -15,9 +15,9 @@ import org.bolabaden.outrider.fleet.traefik.model.Protocol;
 import org.bolabaden.outrider.fleet.traefik.model.Router;
 import org.bolabaden.outrider.fleet.traefik.model.Rule;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.bolabaden.outrider.support.cause.RequestPathStep;
-import org.bolabaden.outrider.support.cause.StepFault;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
 
 /**
  * Finds the routers that the labels of running containers ask for, and that Traefik's API does not list at all. A container whose health
@@ -35,7 +35,7 @@ public final class DroppedRouters {
     }
 
     /** Returns one fault for each host of each such router. */
-    public List<NameFault> all() {
+    public List<HostNameFault> all() {
         Map<Boolean, List<DeclaredRouter>> byPresence = byPresence();
         List<DeclaredRouter> dropped = byPresence.getOrDefault(false, List.of());
         if (dropped.isEmpty()) {
@@ -74,7 +74,7 @@ public final class DroppedRouters {
     }
 
     /** If another router serves the host, a label of Traefik 1 or one without a fault was probably left there on purpose. */
-    private Stream<NameFault> faults(DeclaredRouter one, boolean needsEnable, Set<String> served) {
+    private Stream<HostNameFault> faults(DeclaredRouter one, boolean needsEnable, Set<String> served) {
         List<DeclaredRouter> namesakes = asked.stream()
                 .filter(other -> other.prefix().equals(one.prefix()))
                 .toList();
@@ -83,9 +83,9 @@ public final class DroppedRouters {
         DropReason told = reason.orElseGet(() -> withoutReason(one));
         return one.hosts().stream()
                 .filter(host -> certain || !served.contains(host))
-                .map(host -> new NameFault(
+                .map(host -> new HostNameFault(
                         host,
-                        new StepFault(
+                        new RequestPathStepFault(
                                 RequestPathStep.OWNER_ROUTER,
                                 told.kind(),
                                 "a container that Traefik ignores",

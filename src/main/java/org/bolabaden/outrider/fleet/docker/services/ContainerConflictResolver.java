@@ -25,7 +25,7 @@ import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /**
@@ -38,20 +38,20 @@ public final class ContainerConflictResolver {
     private final Registry registry;
     private final Set<String> hosts;
     private final ElectionOutcome holdings;
-    private final List<Refusal> lost = new ArrayList<>();
+    private final List<RejectedClaim> lost = new ArrayList<>();
     private final Map<Integer, String> ports = new HashMap<>();
     private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<NotReached> refused = new ArrayList<>();
     private final Map<String, String> withoutPort = new HashMap<>();
 
-    private final List<TakenPort> takenByServices = new ArrayList<>();
+    private final List<TcpLabelConflict> takenByServices = new ArrayList<>();
 
     private ContainerConflictResolver(Registry registry, Ownership hostOwners, ElectionOutcome holdings) {
         this.holdings = holdings;
         this.registry = registry;
         this.hosts = Stream.concat(
                         hostOwners.served().stream().flatMap(List::stream),
-                        hostOwners.refused().stream().map(Refusal::claim))
+                        hostOwners.refused().stream().map(RejectedClaim::claim))
                 .filter(claim -> claim.source() == Claim.Source.TRAEFIK)
                 .map(Claim::host)
                 .map(ClaimedHost::text)
@@ -122,7 +122,7 @@ public final class ContainerConflictResolver {
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
-    public List<Refusal> contested() {
+    public List<RejectedClaim> contested() {
         return List.copyOf(lost);
     }
 
@@ -150,12 +150,12 @@ public final class ContainerConflictResolver {
      *
      * @param bound the ports that no other program has here
      */
-    public List<TakenPort> takenPorts(Set<Integer> bound) {
-        List<TakenPort> all = new ArrayList<>(takenByServices);
+    public List<TcpLabelConflict> takenPorts(Set<Integer> bound) {
+        List<TcpLabelConflict> all = new ArrayList<>(takenByServices);
         named.forEach((name, pool) -> {
             int port = pool.offer().port();
             if (port > 0 && pool.runs() && !bound.contains(port)) {
-                all.add(new TakenPort.ByProgram(name, port));
+                all.add(new TcpLabelConflict.ByProgram(name, port));
             }
         });
         return List.copyOf(all);
@@ -237,7 +237,7 @@ public final class ContainerConflictResolver {
         list(pool, reason);
         if (pool.runs()) {
             takenByServices.add(
-                    new TakenPort.ByService(pool.description(), pool.offer().port(), reason));
+                    new TcpLabelConflict.ByService(pool.description(), pool.offer().port(), reason));
         }
     }
 }

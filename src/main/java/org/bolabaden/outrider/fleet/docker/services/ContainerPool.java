@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.holder.CopyId;
@@ -89,8 +89,8 @@ record ContainerPool(List<Member> members, Instant since) {
     }
 
     /** Returns the strictest setting for copies that any of the containers has. */
-    Copies copies() {
-        return Copies.strictest(members.stream().map(member -> member.offer().copies()));
+    ReplicaMode copies() {
+        return ReplicaMode.strictest(members.stream().map(member -> member.offer().copies()));
     }
 
     /** Returns the members in the order in which they serve: the oldest first, if they serve one at a time. */

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 
 /**
  * Which containers get the host name in their {@code outrider.http} label. {@link NameOwners} decides that, also
@@ -21,7 +21,7 @@ import org.bolabaden.outrider.fleet.ownership.Refusal;
  * @param offers each node's containers, without those that were refused their host name
  * @param refusals the refused requests for these host names, from either kind of label
  */
-public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
+public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<RejectedClaim> refusals) {
     static PublishedHosts of(Map<NodeName, List<PublishedService>> offers, Ownership ownership) {
         Set<String> hosts = offers.values().stream()
                 .flatMap(List::stream)
@@ -45,11 +45,11 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
     }
 
     /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
-    List<Refusal> contested() {
+    List<RejectedClaim> contested() {
         return refusals.stream().filter(PublishedHosts::isBetweenKinds).toList();
     }
 
-    private static boolean isBetweenKinds(Refusal refusal) {
+    private static boolean isBetweenKinds(RejectedClaim refusal) {
         Claim.Source loser = refusal.claim().source();
         return switch (refusal.kind()) {
             case CONTESTED -> refusal.holder().orElseThrow().source() != loser;
@@ -60,11 +60,11 @@ public record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<
 
     /** Returns the containers that were refused their host, for {@code outrider discovered}. */
     List<NotReached> refused() {
-        List<Refusal> contested = contested();
+        List<RejectedClaim> contested = contested();
         return refusals.stream()
                 .filter(refusal -> contested.contains(refusal)
                         || (refusal.claim().source() == Claim.Source.OUTRIDER
-                                && refusal.kind() != Refusal.Kind.WRITTEN))
+                                && refusal.kind() != RejectedClaim.Kind.WRITTEN))
                 .map(refusal -> new NotReached(
                         refusal.claim().description(), refusal.claim().host().text(), refusal.reason()))
                 .toList();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 
@@ -69,7 +69,7 @@ public final class PublishedServicesJson {
                                     : Optional.empty(),
                             Optional.ofNullable(one.path("project").textValue()),
                             one.has("since") ? Instant.parse(one.path("since").asText()) : Instant.EPOCH,
-                            Copies.reported(one.path("copies").asText()),
+                            ReplicaMode.reported(one.path("copies").asText()),
                             one.path("public").booleanValue(),
                             UnknownJsonKeys.beyond(one, KEYS)))
                     .filter(PublishedService::canBe);

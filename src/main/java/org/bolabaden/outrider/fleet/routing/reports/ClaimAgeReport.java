@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.ClaimAge;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 
 /**
- * The part of a node's report by which a release without {@link Rank}s keeps the order of rivals when a node loses its state.
+ * The part of a node's report by which a release without {@link ClaimRank}s keeps the order of rivals when a node loses its state.
  *
  * @param begun when the node began without state; it says so for ten minutes
  * @param remembered the ages that it remembers for its peers
@@ -23,7 +23,7 @@ public record ClaimAgeReport(Optional<Instant> begun, List<ClaimAge> remembered)
         remembered = List.copyOf(remembered);
     }
 
-    public static ClaimAgeReport of(Optional<Instant> begun, List<Rank> ranks, NodeName self) {
+    public static ClaimAgeReport of(Optional<Instant> begun, List<ClaimRank> ranks, NodeName self) {
         return new ClaimAgeReport(
                 begun,
                 ranks.stream()
@@ -33,9 +33,9 @@ public record ClaimAgeReport(Optional<Instant> begun, List<ClaimAge> remembered)
                         .toList());
     }
 
-    public Stream<Rank> ranksOf(NodeName node) {
+    public Stream<ClaimRank> ranksOf(NodeName node) {
         return remembered.stream()
                 .filter(age -> age.node().equals(node))
-                .map(age -> Rank.first(new Rank.Of(node, age.claim()), age.since()));
+                .map(age -> ClaimRank.first(new ClaimRank.Of(node, age.claim()), age.since()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
@@ -113,7 +113,7 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
 
     private static Claim ofStopped(NodeName node, RecentlyStoppedSni name) {
         return new Passed(node, name.name(), name.kind(), "", name.priority())
-                .claim(Guard.OF_CONNECTIONS, Copies.UNSAID, Sharing.CLOSED, name.since(), name.gone());
+                .claim(Guard.OF_CONNECTIONS, ReplicaMode.UNSAID, Sharing.CLOSED, name.since(), name.gone());
     }
 
     /** Returns the claim of a passed name whose router has gone. It has left its node's offers, and only the ledger has it. */
@@ -127,12 +127,12 @@ public record FleetClaims(List<Claim> all, Map<Claim, OfferedRoute> routes) {
                 .findFirst()
                 .orElse(missing.since());
         return new Passed(node, new SniName(name.host(), name.port()), SniClaim.Kind.TCP, name.asker(), 0)
-                .claim(Guard.NONE, Copies.UNSAID, Sharing.SHARED, since, missing.since());
+                .claim(Guard.NONE, ReplicaMode.UNSAID, Sharing.SHARED, since, missing.since());
     }
 
     private record Passed(NodeName node, SniName name, SniClaim.Kind kind, String router, int priority) {
 
-        Claim claim(Guard guard, Copies copies, Sharing sharing, Instant since, @Nullable Instant gone) {
+        Claim claim(Guard guard, ReplicaMode copies, Sharing sharing, Instant since, @Nullable Instant gone) {
             Source source = kind == SniClaim.Kind.TCP ? Source.TCP_ROUTER : Source.CLIENT_CERTIFICATE;
             return new Claim(
                     new ClaimedHost(name.host()),

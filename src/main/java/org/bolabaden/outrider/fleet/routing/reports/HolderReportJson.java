@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.CopyState;
-import org.bolabaden.outrider.fleet.holder.Holder;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.holder.ClaimHolderRecord;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
@@ -76,7 +76,7 @@ public record HolderReportJson(
             String turn,
             long turns)
             implements SkippableRecord {
-        static HeldPlace of(Holder one) {
+        static HeldPlace of(ClaimHolderRecord one) {
             return new HeldPlace(
                     PlaceJson.of(one.place()),
                     one.term(),
@@ -91,7 +91,7 @@ public record HolderReportJson(
                     one.turn().count());
         }
 
-        Stream<Holder> read() {
+        Stream<ClaimHolderRecord> read() {
             boolean valid = Stream.concat(
                                     Stream.of(holder.node(), turn),
                                     waiting.stream().map(CopyIdJson::node))
@@ -100,32 +100,32 @@ public record HolderReportJson(
             return !valid
                     ? Stream.empty()
                     : place.read()
-                            .map(known -> new Holder(
+                            .map(known -> new ClaimHolderRecord(
                                     known,
                                     term,
                                     revision,
                                     holder.read(),
-                                    Copies.reported(copies),
-                                    LowerCaseEnum.of(Holder.Standing.values(), standing)
-                                            .orElse(Holder.Standing.HOLDS),
+                                    ReplicaMode.reported(copies),
+                                    LowerCaseEnum.of(ClaimHolderRecord.Standing.values(), standing)
+                                            .orElse(ClaimHolderRecord.Standing.HOLDS),
                                     waiting.stream().map(CopyIdJson::read).collect(Collectors.toSet()),
-                                    new Holder.Names(line(service), line(container)),
-                                    new Holder.InTurn(new NodeName(turn), turns)));
+                                    new ClaimHolderRecord.Names(line(service), line(container)),
+                                    new ClaimHolderRecord.InTurn(new NodeName(turn), turns)));
         }
     }
 
     record RankJson(String node, String claim, long term, Instant since, boolean ended) implements SkippableRecord {
-        static RankJson of(Rank rank) {
+        static RankJson of(ClaimRank rank) {
             return new RankJson(
                     rank.claim().node().value(), rank.claim().id(), rank.term(), rank.since(), rank.ended());
         }
 
-        Stream<Rank> read() {
+        Stream<ClaimRank> read() {
             return HostName.isValid(node)
                             && term >= 0
                             && term < HIGHEST_COUNT
                             && Math.abs(since.getEpochSecond()) < HIGHEST_COUNT
-                    ? Stream.of(new Rank(new Rank.Of(new NodeName(node), claim), term, since, ended))
+                    ? Stream.of(new ClaimRank(new ClaimRank.Of(new NodeName(node), claim), term, since, ended))
                     : Stream.empty();
         }
     }
@@ -158,7 +158,7 @@ public record HolderReportJson(
                 addresses,
                 report.states().entrySet().stream()
                         .sorted(Map.Entry.comparingByKey(
-                                Comparator.comparing(CopyState.Of::place).thenComparing(CopyState.Of::node)))
+                                Comparator.comparing(CopyEligibility.Of::place).thenComparing(CopyEligibility.Of::node)))
                         .map(one -> new CheckedCopy(
                                 PlaceJson.of(one.getKey().place()),
                                 one.getKey().node().value(),
@@ -175,16 +175,16 @@ public record HolderReportJson(
                 nodes.put(new NodeName(node), address);
             }
         });
-        Map<CopyState.Of, CopyState> checked = new HashMap<>();
+        Map<CopyEligibility.Of, CopyEligibility> checked = new HashMap<>();
         states.stream()
                 .limit(MAX)
                 .filter(one -> HostName.isValid(one.node()))
                 .forEach(one -> one.place()
                         .read()
                         .forEach(place -> checked.put(
-                                new CopyState.Of(place, new NodeName(one.node())),
-                                LowerCaseEnum.of(CopyState.values(), one.state())
-                                        .orElse(CopyState.DOWN))));
+                                new CopyEligibility.Of(place, new NodeName(one.node())),
+                                LowerCaseEnum.of(CopyEligibility.values(), one.state())
+                                        .orElse(CopyEligibility.DOWN))));
         return new HolderReport(
                 places.stream().limit(MAX).flatMap(HeldPlace::read).toList(),
                 ranks.stream().limit(MAX).flatMap(RankJson::read).toList(),

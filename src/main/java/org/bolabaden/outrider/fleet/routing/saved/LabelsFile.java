@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
@@ -25,10 +25,10 @@ final class LabelsFile {
 
     @RegisterForReflection
     private record Stored(Map<String, String> copies) implements JsonRecord {
-        Map<String, Copies> settings() {
+        Map<String, ReplicaMode> settings() {
             return copies.entrySet().stream()
                     .collect(Collectors.toMap(
-                            Map.Entry::getKey, one -> Copies.of(one.getValue()).orElse(Copies.THIS_NODE_ONLY)));
+                            Map.Entry::getKey, one -> ReplicaMode.of(one.getValue()).orElse(ReplicaMode.THIS_NODE_ONLY)));
         }
     }
 
@@ -38,12 +38,12 @@ final class LabelsFile {
      * Reads the settings. Without an intact file, as after an upgrade, each host stays at home that this node's last offers kept there
      * as a whole.
      */
-    static Map<String, Copies> read(Path stateDirectory, Optional<NodeOffers> lastOffers) {
+    static Map<String, ReplicaMode> read(Path stateDirectory, Optional<NodeOffers> lastOffers) {
         return FILE.readIfIntact(stateDirectory.resolve(NAME), Stored::settings)
                 .orElseGet(() -> lastOffers.stream()
                         .flatMap(LabelsFile::keptHosts)
                         .distinct()
-                        .collect(Collectors.toMap(host -> host, _ -> Copies.THIS_NODE_ONLY)));
+                        .collect(Collectors.toMap(host -> host, _ -> ReplicaMode.THIS_NODE_ONLY)));
     }
 
     private static Stream<String> keptHosts(NodeOffers offers) {
@@ -57,7 +57,7 @@ final class LabelsFile {
                         .map(claim -> claim.name().host()));
     }
 
-    static void write(Path stateDirectory, Map<String, Copies> settings) throws IOException {
+    static void write(Path stateDirectory, Map<String, ReplicaMode> settings) throws IOException {
         Map<String, String> words = new TreeMap<>();
         settings.forEach((name, setting) -> words.put(name, setting.word()));
         FILE.write(stateDirectory.resolve(NAME), new Stored(words));

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.gone.GoneFile;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
@@ -47,9 +47,9 @@ public final class RestoredNames {
             SavedRouting newest = knows(peer, self) ? peer : backup;
             List<MissingName> names = List.copyOf(namesOf(self, newest, now).values());
             new StateWriter(events, "the sites that the restore has not brought back are forgotten").write(() -> {
-                GoneFile.write(
+                GoneNamesFile.write(
                         stateDirectory,
-                        new GoneLedger(Map.of(self, names), newest.gone().forgotten()));
+                        new GoneNameLedger(Map.of(self, names), newest.gone().forgotten()));
                 FILE.write(mark, new Mark(false));
             });
         }

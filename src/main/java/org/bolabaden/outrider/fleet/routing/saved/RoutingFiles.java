@@ -9,8 +9,8 @@ import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.SavedOffersFile;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneFile;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
@@ -56,14 +56,14 @@ public final class RoutingFiles {
                 writtenHolders);
     }
 
-    private static GoneLedger readGone(Path stateDirectory, EventSink events) {
+    private static GoneNameLedger readGone(Path stateDirectory, EventSink events) {
         try {
-            return GoneFile.read(stateDirectory);
+            return GoneNamesFile.read(stateDirectory);
         } catch (IOException unreadable) {
             events.emit(Event.warn("state_unreadable")
                     .reason(unreadable.getMessage()
                             + "; containers of this node that stopped over ten minutes ago are forgotten"));
-            return GoneLedger.EMPTY;
+            return GoneNameLedger.EMPTY;
         }
     }
 
@@ -116,7 +116,7 @@ public final class RoutingFiles {
             owners.write(() -> next.owners().write(stateDirectory));
         }
         if (!Objects.equals(next.gone(), written.gone()) || gone.isBehind()) {
-            gone.write(() -> GoneFile.write(stateDirectory, next.gone()));
+            gone.write(() -> GoneNamesFile.write(stateDirectory, next.gone()));
         }
         written = next;
     }

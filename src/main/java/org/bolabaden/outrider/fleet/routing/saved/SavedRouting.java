@@ -4,15 +4,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.config.registry.Configuration;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
  * The part of a decision that survives a restart, so that a restarted Outrider changes no route and still serves the names of a node
@@ -29,8 +29,8 @@ public record SavedRouting(
         Map<NodeName, NodeOffers> routes,
         SavedContainersFile containers,
         OwnersFile owners,
-        GoneLedger gone,
-        Map<String, Copies> labels,
+        GoneNameLedger gone,
+        Map<String, ReplicaMode> labels,
         HolderLedger holders) {
 
     /** The state of a node that has saved nothing. */
@@ -38,7 +38,7 @@ public record SavedRouting(
             Map.of(),
             SavedContainersFile.NONE,
             new OwnersFile(Optional.empty(), Map.of(), Map.of()),
-            GoneLedger.EMPTY,
+            GoneNameLedger.EMPTY,
             Map.of(),
             HolderLedger.UNSAVED);
 
@@ -51,7 +51,7 @@ public record SavedRouting(
 
     /** Returns the links that this node reported last. */
     public NodeLinkReport links(Configuration files) {
-        NodeName self = Members.of(files).self();
+        NodeName self = ConfiguredNodes.of(files).self();
         return Optional.ofNullable(routesFor(self).get(self))
                 .map(NodeOffers::links)
                 .orElse(NodeLinkReport.WHOLE);

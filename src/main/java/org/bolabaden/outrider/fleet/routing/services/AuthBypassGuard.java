@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 
 /**
  * Keeps a guarded name from an open rival of another kind of label, and from one that is passed through. Among HTTP routers
@@ -57,7 +57,7 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
      * Returns the refusal of an open claim to a host, if a passed name holds it. An HTTP router loses only to client certificates: it
      * goes before a TCP router, as in one Traefik.
      */
-    Optional<Refusal> refusal(Claim claim) {
+    Optional<RejectedClaim> refusal(Claim claim) {
         if (claim.isGuarded()) {
             return Optional.empty();
         }
@@ -66,19 +66,19 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
                 .filter(hold ->
                         claim.source() == Claim.Source.OUTRIDER || hold.source() == Claim.Source.CLIENT_CERTIFICATE)
                 .findFirst()
-                .map(hold -> Refusal.guarded(claim, hold.node()));
+                .map(hold -> RejectedClaim.guarded(claim, hold.node()));
     }
 
     /** Returns the open passed names that wait for a stopped owner, each with that owner's node. A running one is chosen anyway. */
-    Map<Outages.Copy, NodeName> waiting(List<Claim> claims) {
-        Map<Outages.Copy, NodeName> waiting = new HashMap<>();
+    Map<PassthroughOutages.Copy, NodeName> waiting(List<Claim> claims) {
+        Map<PassthroughOutages.Copy, NodeName> waiting = new HashMap<>();
         claims.stream()
                 .filter(claim -> claim.isPassed() && !claim.isGuarded())
                 .forEach(claim -> holdsAgainst(claim)
                         .filter(hold -> !hold.runs() && outranks(hold, claim))
                         .findFirst()
                         .ifPresent(hold ->
-                                waiting.put(new Outages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
+                                waiting.put(new PassthroughOutages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
         return waiting;
     }
 

@@ -14,18 +14,18 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.holder.Rank;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
@@ -36,7 +36,7 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
  * @param routes the route behind each claim by Traefik's labels
  * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
  */
-public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, Map<Outages.Copy, NodeName> waiting) {
+public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, Map<PassthroughOutages.Copy, NodeName> waiting) {
 
     /**
      * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the ledger does not
@@ -49,7 +49,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
             Map<NodeName, NodeOffers> offers,
             FleetClaims claims,
             DeadAndRenamedNodes nodes,
-            GoneLedger gone,
+            GoneNameLedger gone,
             ElectionOutcome holdings,
             Instant now) {
         BiPredicate<NodeName, String> awaited = gone.waitingHosts();
@@ -62,7 +62,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         NameOwners owners = new NameOwners(files, nodes);
         AuthBypassGuard guarded = AuthBypassGuard.of(claims.all().stream().filter(counts), owners);
         List<Claim> competing = new ArrayList<>();
-        List<Refusal> refused = new ArrayList<>();
+        List<RejectedClaim> refused = new ArrayList<>();
         Stream.concat(
                         claims.routes().keySet().stream()
                                 .filter(claim -> !closed.contains(claim.host().text()) && counts.test(claim)),
@@ -77,17 +77,17 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         return new HostOwners(claims.routes(), new Ownership(decided.served(), refused), guarded.waiting(claims.all()));
     }
 
-    private static Optional<Refusal> secondCopy(Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
+    private static Optional<RejectedClaim> secondCopy(Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
         PortOrName place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new CopyId(nodes.present(claim.node()), ApplicationId.of(name)))
-                .map(why -> Refusal.of(claim, Refusal.Kind.SECOND_COPY, why.reason()));
+                .map(why -> RejectedClaim.of(claim, RejectedClaim.Kind.SECOND_COPY, why.reason()));
     }
 
     /** Returns the ranks that a node's routes inherit from a guarded owner. */
-    public Map<Rank.Of, Instant> inheritedRanks(NodeName node) {
+    public Map<ClaimRank.Of, Instant> inheritedRanks(NodeName node) {
         return ownership.inheritedAges(node).entrySet().stream()
                 .filter(heir -> routes.containsKey(heir.getKey()))
-                .collect(Collectors.toMap(heir -> new Rank.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
+                .collect(Collectors.toMap(heir -> new ClaimRank.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
     }
 }

@@ -15,13 +15,13 @@ import org.bolabaden.outrider.fleet.docker.services.ContainerConflictResolver;
 import org.bolabaden.outrider.fleet.docker.services.ContainerServices;
 import org.bolabaden.outrider.fleet.docker.services.HostLabelConflicts;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.docker.services.TakenPort;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.docker.services.TcpLabelConflict;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.ImplicitPool;
 import org.bolabaden.outrider.fleet.ownership.Ownership;
-import org.bolabaden.outrider.fleet.routing.reports.Members;
+import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 
 /**
  * The services that containers get by Outrider's own labels. Pure.
@@ -41,7 +41,7 @@ public record LabelledServices(
         List<NotReached> notReached,
         HostLabelConflicts contests,
         Map<String, String> withoutPort,
-        List<TakenPort> taken,
+        List<TcpLabelConflict> taken,
         Set<String> names,
         List<ImplicitPool> pools) {
 
@@ -55,7 +55,7 @@ public record LabelledServices(
         ContainerConflictResolver contest =
                 ContainerConflictResolver.of(files.registry(), known.services(), ownership, holdings);
         Registry all = new ContainerServices(
-                        files.registry(), self, Members.of(files).nodes(), known.ports(), stopping)
+                        files.registry(), self, ConfiguredNodes.of(files).nodes(), known.ports(), stopping)
                 .with(contest);
         return new LabelledServices(
                 all.equals(files.registry()) ? files : new Configuration(files.settings(), all, files.at()),
@@ -76,7 +76,7 @@ public record LabelledServices(
     }
 
     /** Returns these services together with the routes of Traefik's labels, to find new pools in. */
-    public ImplicitPoolNames.Present beside(DiscoveredState state, GoneLedger gone) {
+    public ImplicitPoolNames.Present beside(DiscoveredState state, GoneNameLedger gone) {
         return ImplicitPoolNames.Present.of(
                 state.shared().routes(), (node, route) -> gone.lacks(node, route.key()), names, pools);
     }

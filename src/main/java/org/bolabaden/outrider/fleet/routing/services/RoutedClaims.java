@@ -13,16 +13,16 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.passthrough.Outages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
-import org.bolabaden.outrider.fleet.gone.GoneDecision;
+import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
 import org.bolabaden.outrider.fleet.gone.RoutedClaim;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
 import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
-import org.bolabaden.outrider.fleet.ownership.Refusal;
+import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.health.drain.Drain;
 import org.bolabaden.outrider.health.drain.Drains;
@@ -50,7 +50,7 @@ public final class RoutedClaims {
         this.owners = owners;
         this.labelled = labelled;
         Set<String> served = requests(owners.ownership().served().stream().flatMap(List::stream));
-        this.refused = requests(owners.ownership().refused().stream().map(Refusal::claim));
+        this.refused = requests(owners.ownership().refused().stream().map(RejectedClaim::claim));
         refused.removeAll(served);
         state.shared()
                 .routes()
@@ -81,12 +81,12 @@ public final class RoutedClaims {
      *
      * @param files the registry of services.yaml
      */
-    public GoneDecision.Input input(FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
+    public GoneNamesEvaluation.Input input(FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         NameOwners rules = new NameOwners(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());
         taken.addAll(passed.values());
-        return new GoneDecision.Input(
+        return new GoneNamesEvaluation.Input(
                 state.choices().self(),
                 claims.all().stream()
                         .filter(Claim::isShared)
@@ -101,7 +101,7 @@ public final class RoutedClaims {
 
     private boolean isRefused(Claim claim) {
         if (claim.isPassed()) {
-            return owners.waiting().containsKey(new Outages.Copy(claim.node(), SniName.ofClaim(claim)))
+            return owners.waiting().containsKey(new PassthroughOutages.Copy(claim.node(), SniName.ofClaim(claim)))
                     || holdings.refusal(claim.place(), new CopyId(claim.node(), ApplicationId.of(claim)))
                             .isPresent();
         }

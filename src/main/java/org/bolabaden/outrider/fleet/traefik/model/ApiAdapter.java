@@ -82,7 +82,7 @@ public final class ApiAdapter {
         }
     }
 
-    private static <E extends Element> Map<String, E> named(
+    private static <E extends ConfigElement> Map<String, E> named(
             List<JsonNode> list, BiFunction<String, TraefikConfigTree, E> element) {
         return TraefikConfig.byName(
                 list.stream().map(one -> element.apply(one.path("name").asText(), new TraefikConfigTree(one))));

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.values.AddressRange;
 import org.bolabaden.outrider.support.names.HostName;
 
 /** An address at which Traefik listens, and the defaults that it gives to the routers there. */
-public record EntryPoint(String name, TraefikConfigTree definition) implements Element {
+public record EntryPoint(String name, TraefikConfigTree definition) implements ConfigElement {
     /**
      * The proxies that Traefik trusts to report the client's address.
      *

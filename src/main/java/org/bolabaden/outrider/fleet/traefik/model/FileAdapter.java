@@ -101,7 +101,7 @@ public final class FileAdapter {
                         (name, middleware) -> new Middleware(protocol, name, middleware)));
     }
 
-    private static <E extends Element> Map<String, E> named(
+    private static <E extends ConfigElement> Map<String, E> named(
             TraefikConfigTree all, String provider, BiFunction<String, TraefikConfigTree, E> element) {
         return TraefikConfig.byName(
                 all.keys().stream().map(name -> element.apply(name + "@" + provider, all.at(name))));

@@ -18,7 +18,7 @@ public final class HostPatterns {
     /** Returns the patterns below which the rule takes names, sorted. A catch-all has none. */
     public static List<ClaimedHost> in(Rule rule) {
         List<ClaimedHost> found =
-                domains(rule).map(MatcherDomain::pattern).distinct().sorted().toList();
+                domains(rule).map(HostMatcherSuffix::pattern).distinct().sorted().toList();
         return found.isEmpty() || rule.reachOfAnyHost() != RuleCoverage.NOTHING
                 ? List.of()
                 : found.stream()
@@ -38,12 +38,12 @@ public final class HostPatterns {
                 .findFirst();
     }
 
-    private static Stream<MatcherDomain> domains(Rule rule) {
+    private static Stream<HostMatcherSuffix> domains(Rule rule) {
         return switch (rule) {
             case Rule.All all -> all.parts().stream().flatMap(HostPatterns::domains);
             case Rule.Any any -> any.parts().stream().flatMap(HostPatterns::domains);
             case Rule.Not _ -> Stream.empty();
-            case Rule.Matcher matcher -> MatcherDomain.of(matcher).stream();
+            case Rule.Matcher matcher -> HostMatcherSuffix.of(matcher).stream();
         };
     }
 
@@ -114,7 +114,7 @@ public final class HostPatterns {
                     ? regex(named.get().replace(".", "[.]"))
                     : NEVER;
         }
-        Optional<ClaimedHost> own = MatcherDomain.of(matcher).map(MatcherDomain::pattern);
+        Optional<ClaimedHost> own = HostMatcherSuffix.of(matcher).map(HostMatcherSuffix::pattern);
         if (matcher.name().equals("host")) {
             return own.filter(one -> pattern.covers(one.text()))
                     .map(one -> regex("[^.]+", one))

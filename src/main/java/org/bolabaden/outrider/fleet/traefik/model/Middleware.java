@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** A middleware of Traefik with its definition. */
-public record Middleware(Protocol protocol, String name, TraefikConfigTree definition) implements Element {
+public record Middleware(Protocol protocol, String name, TraefikConfigTree definition) implements ConfigElement {
     /** The type of a middleware or service whose definition was not found. */
     public static final String UNKNOWN = "unknown";
 

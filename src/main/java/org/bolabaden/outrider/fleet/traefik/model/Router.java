@@ -14,7 +14,7 @@ import org.bolabaden.outrider.support.observe.RuleRedactor;
  */
 public record Router(
         Protocol protocol, String name, String shortName, TraefikConfigTree definition, Optional<Rule> rule)
-        implements Element {
+        implements ConfigElement {
     private static final List<String> OWN_MIDDLEWARES = List.of(":retry", ":once", ":hop");
     private static final Pattern ABOUT_A_RULE = Pattern.compile("\\b(rule|matcher|regexp)\\b");
     private static final Pattern QUOTED_LOGIN = Pattern.compile("(?s)((?:Basic|Digest)User):.*");

@@ -7,13 +7,13 @@ import java.util.List;
  *
  * @param name with its provider, or {@link #DEFAULT}
  */
-public record TlsOptions(String name, TraefikConfigTree definition) implements Element {
+public record TlsOptions(String name, TraefikConfigTree definition) implements ConfigElement {
     /** The options of routers that name none. Traefik has them without a provider. */
     public static final String DEFAULT = "default";
 
     /** Returns the full name of the options that a router in a file calls so. */
     public static String inFile(String name) {
-        return name.equals(DEFAULT) ? name : Element.qualified(name, FileAdapter.PROVIDER);
+        return name.equals(DEFAULT) ? name : ConfigElement.qualified(name, FileAdapter.PROVIDER);
     }
 
     /** Returns true if the handshake asks the client for a certificate, whether or not it insists. */

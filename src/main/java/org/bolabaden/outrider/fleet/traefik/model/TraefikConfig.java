@@ -126,13 +126,13 @@ public record TraefikConfig(
     }
 
     /** Indexes elements by name. If two have one name, the first counts. */
-    static <E extends Element> Map<String, E> byName(Stream<E> elements) {
+    static <E extends ConfigElement> Map<String, E> byName(Stream<E> elements) {
         Map<String, E> named = new TreeMap<>();
         elements.forEach(element -> named.putIfAbsent(element.name(), element));
         return Collections.unmodifiableMap(named);
     }
 
-    private static <E extends Element> Map<String, E> merged(Map<String, E> first, Map<String, E> second) {
+    private static <E extends ConfigElement> Map<String, E> merged(Map<String, E> first, Map<String, E> second) {
         return second.isEmpty() ? first : byName(Stream.concat(first.values().stream(), second.values().stream()));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A service of Traefik: a load balancer with servers, or a service that hands requests to other services. */
-public record TraefikService(Protocol protocol, String name, TraefikConfigTree definition) implements Element {
+public record TraefikService(Protocol protocol, String name, TraefikConfigTree definition) implements ConfigElement {
 
     /** Stands for a service that is not defined, refers to itself or is nested too deep. */
     public static TraefikService unknown(Protocol protocol, String name) {

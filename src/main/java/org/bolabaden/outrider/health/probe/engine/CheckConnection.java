@@ -36,7 +36,7 @@ final class CheckConnection extends TimedTask {
     private record Preparing(Talking talking) implements Stage {}
 
     /** A port check has connected, and now waits to see whether the peer hangs up. */
-    private record Staying(HangUpWatch watch) implements Stage {}
+    private record Staying(PeerCloseWaitPolicy watch) implements Stage {}
 
     private record Ended() implements Stage {}
 
@@ -61,7 +61,7 @@ final class CheckConnection extends TimedTask {
     ProbeTargetDetails observed = ProbeTargetDetails.NOTHING;
 
     /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
-    private final @Nullable HangUpWatch watch;
+    private final @Nullable PeerCloseWaitPolicy watch;
 
     /** Set only for a check that goes through a node's edge. */
     private final @Nullable HandshakeBudgetTracker edge;
@@ -257,7 +257,7 @@ final class CheckConnection extends TimedTask {
         }
     }
 
-    private void stay(HangUpWatch peer) throws IOException {
+    private void stay(PeerCloseWaitPolicy peer) throws IOException {
         if (peer.isDue()) {
             stage = new Staying(peer);
             long until = host.now() + connectNanos + HANGS_UP_WITHIN;
@@ -269,7 +269,7 @@ final class CheckConnection extends TimedTask {
         }
     }
 
-    private void hear(HangUpWatch peer) throws IOException {
+    private void hear(PeerCloseWaitPolicy peer) throws IOException {
         int read = channel.read(host.scratch.clear());
         if (read > 0) {
             peer.spoke();

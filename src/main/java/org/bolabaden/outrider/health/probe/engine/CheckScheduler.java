@@ -12,7 +12,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReasons;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * Takes each check through its steps: it becomes due, it waits for its edge's budget, its name is resolved, it waits for a free connection, it runs, its result
@@ -25,7 +25,7 @@ final class CheckScheduler {
     /** A check that waits for its edge stays on the schedule, and is due again after this time. Its result may be known by then. */
     private static final long RECONSIDERED_AFTER = Duration.ofSeconds(1).toNanos();
 
-    private final EdgeQueues edges = new EdgeQueues();
+    private final EdgeCheckQueues edges = new EdgeCheckQueues();
     private final CheckSchedule roster;
     private final DueQueue<TimedTask> deadlines = new DueQueue<>();
     private final RunningChecks running;
@@ -44,7 +44,7 @@ final class CheckScheduler {
             ProbeLoop loop,
             Resolver resolver,
             ProxyResolvedNameWatcher proxied,
-            Commands commands,
+            ProcessRunner commands,
             ResultDispatcher reports,
             ResourceLimitReporter limits) {
         this.loop = loop;

@@ -6,8 +6,8 @@ import java.util.function.BiConsumer;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.probe.ProbeResult.Timings;
 import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
-import org.bolabaden.outrider.support.process.Commands;
-import org.bolabaden.outrider.support.process.Commands.Result;
+import org.bolabaden.outrider.support.process.ProcessRunner;
+import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /** One run of a check's command, on its own thread, from its start until all its processes have ended. */
 final class CommandCheck extends TimedTask {
@@ -28,7 +28,7 @@ final class CommandCheck extends TimedTask {
      * @param ended is called on the loop once the command and all its child processes have ended
      */
     CommandCheck(
-            ScheduledCheck target, long now, Commands commands, Executor loop, BiConsumer<CommandCheck, Result> ended) {
+            ScheduledCheck target, long now, ProcessRunner commands, Executor loop, BiConsumer<CommandCheck, Result> ended) {
         super(target);
         ExternalCommand command = target.plan.command();
         InetSocketAddress address = target.address().orElseThrow();

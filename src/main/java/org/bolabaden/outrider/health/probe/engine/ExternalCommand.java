@@ -16,8 +16,8 @@ import org.bolabaden.outrider.health.probe.ProbeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.process.Commands;
-import org.bolabaden.outrider.support.process.Commands.Result;
+import org.bolabaden.outrider.support.process.ProcessRunner;
+import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 
 /**
  * Runs the command of an {@code exec} check and interprets its exit. Environment variables tell the command which
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.support.process.Commands.Result;
  */
 record ExternalCommand(List<String> words, Map<String, String> told, int port) {
     /** A check's command gets half a second to tidy up after its timeout, and one pipe read of its output is kept. */
-    static final Commands.Manner MANNER = new Commands.Manner(false, Duration.ofMillis(500), 4096);
+    static final ProcessRunner.Manner MANNER = new ProcessRunner.Manner(false, Duration.ofMillis(500), 4096);
 
     private static final int LONGEST_LINE = 200;
     private static final String STANDARD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -53,7 +53,7 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
     }
 
     /** Runs the command until it ends or the thread is interrupted. */
-    Result run(Commands commands, InetSocketAddress address) {
+    Result run(ProcessRunner commands, InetSocketAddress address) {
         Map<String, String> environment = new HashMap<>(told);
         environment.put("OUTRIDER_BACKEND_ADDRESS", address.getAddress().getHostAddress());
         return commands.run(words, environment, LAST_RESORT);

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.health.probe.engine;
 
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +11,13 @@ final class HandshakeBudgetTracker {
     private static final int MAX_ROUND_TRIPS = 2;
 
     private final ScheduledCheck target;
-    private final EdgeQueue queue;
-    private final EdgeBudget budget;
+    private final EdgeCheckQueue queue;
+    private final EdgeProbeBudget budget;
     private long waited;
     private long waitingSince;
     private boolean waiting;
 
-    private HandshakeBudgetTracker(ScheduledCheck target, EdgeQueue queue) {
+    private HandshakeBudgetTracker(ScheduledCheck target, EdgeCheckQueue queue) {
         this.target = target;
         this.queue = queue;
         this.budget = queue.budget;
@@ -26,7 +26,7 @@ final class HandshakeBudgetTracker {
     /** Returns the observer for a check's connection; null unless the check holds a place at the edge that it connects to. */
     static @Nullable HandshakeBudgetTracker of(ScheduledCheck target) {
         ScheduledCheck whole = target.whole();
-        EdgeQueue queue = whole.edge;
+        EdgeCheckQueue queue = whole.edge;
         return queue == null || target.plan.backend.check().common().elsewhere()
                 ? null
                 : new HandshakeBudgetTracker(whole, queue);

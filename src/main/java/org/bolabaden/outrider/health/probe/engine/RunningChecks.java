@@ -7,7 +7,7 @@ import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.health.probe.FailureReason.Kind;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
 import org.bolabaden.outrider.health.probe.socket.CheckSocket;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ final class RunningChecks {
 
     private final ProbeLoop loop;
     private final DueQueue<TimedTask> deadlines;
-    private final Commands commands;
+    private final ProcessRunner commands;
     private final ResultDispatcher reports;
     private final ResourceLimitReporter limits;
     private final CheckScheduler checks;
@@ -31,7 +31,7 @@ final class RunningChecks {
             int maxConcurrent,
             ProbeLoop loop,
             DueQueue<TimedTask> deadlines,
-            Commands commands,
+            ProcessRunner commands,
             ResultDispatcher reports,
             ResourceLimitReporter limits,
             CheckScheduler checks) {
@@ -113,11 +113,11 @@ final class RunningChecks {
         checks.report(target, exchange.result(failure));
     }
 
-    private void ended(CommandCheck execution, Commands.Result result) {
+    private void ended(CommandCheck execution, ProcessRunner.Result result) {
         ScheduledCheck target = execution.target;
         processes.release(target);
         // A command that Outrider's own stop has ended says nothing about its backend.
-        if (target.underWay != execution || result instanceof Commands.Result.Stopped) {
+        if (target.underWay != execution || result instanceof ProcessRunner.Result.Stopped) {
             return;
         }
         deadlines.remove(execution);

@@ -47,7 +47,7 @@ final class ScheduledCheck extends DueQueue.Entry {
 
     /** The queue of the edge for whose budget the check waits, or in which it holds a place. */
     @Nullable
-    EdgeQueue edge;
+    EdgeCheckQueue edge;
 
     Instant startedAt = Instant.EPOCH;
     long startedNanos;
@@ -69,10 +69,10 @@ final class ScheduledCheck extends DueQueue.Entry {
      * For each address of a port check, the record of whether the server hangs up right after accepting. The outermost
      * check keeps it, since its member checks are recreated for each run.
      */
-    private @Nullable Map<InetSocketAddress, HangUpWatch> hangUps;
+    private @Nullable Map<InetSocketAddress, PeerCloseWaitPolicy> hangUps;
 
     /** The same record for a check of one IP address, which needs no map. */
-    private @Nullable HangUpWatch hangUpsAtLiteral;
+    private @Nullable PeerCloseWaitPolicy hangUpsAtLiteral;
 
     ScheduledCheck(PreparedCheck plan, boolean regular) {
         this(plan, regular, null, null, plan.literal);
@@ -122,20 +122,20 @@ final class ScheduledCheck extends DueQueue.Entry {
     }
 
     /** Returns the record of whether the peer at that address hangs up after accepting. */
-    HangUpWatch hangUpsAt(InetSocketAddress peer) {
+    PeerCloseWaitPolicy hangUpsAt(InetSocketAddress peer) {
         if (partOf == null && plan.literal.isPresent()) {
             if (hangUpsAtLiteral == null) {
-                hangUpsAtLiteral = new HangUpWatch();
+                hangUpsAtLiteral = new PeerCloseWaitPolicy();
             }
             return hangUpsAtLiteral;
         }
         ScheduledCheck whole = whole();
-        Map<InetSocketAddress, HangUpWatch> known = whole.hangUps;
+        Map<InetSocketAddress, PeerCloseWaitPolicy> known = whole.hangUps;
         if (known == null || known.size() > MAX_ADDRESSES) {
             known = new HashMap<>(2);
             whole.hangUps = known;
         }
-        return known.computeIfAbsent(peer, any -> new HangUpWatch());
+        return known.computeIfAbsent(peer, any -> new PeerCloseWaitPolicy());
     }
 
     /** Where to connect to; empty: not resolved yet. */

@@ -4,7 +4,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /**
  * The probe engine's threads for work that blocks or takes long. They exist only while needed: a node whose backends
@@ -17,7 +17,7 @@ import org.bolabaden.outrider.support.process.Commands;
  * @param commands run the commands of {@code exec} checks, each on its own thread
  */
 record Workers(
-        NameService names, ExecutorService lookups, ExecutorService patient, ExecutorService tls, Commands commands)
+        NameService names, ExecutorService lookups, ExecutorService patient, ExecutorService tls, ProcessRunner commands)
         implements AutoCloseable {
     // The number of lookup threads. If the name server is down at the start, each lookup holds a thread for ten
     // seconds, and even names from the hosts file have to wait for a free one.
@@ -34,7 +34,7 @@ record Workers(
                 pool("probe-resolver", LOOKUPS),
                 pool("probe-patient", PATIENT),
                 pool("probe-tls", Runtime.getRuntime().availableProcessors()),
-                new Commands(ExternalCommand.MANNER));
+                new ProcessRunner(ExternalCommand.MANNER));
     }
 
     @Override

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 record FailoverInput(
         SentinelQuorum roster,
         Map<SentinelId, Sentinel> heard,
-        Roles roles,
+        LastRoleReplies roles,
         CurrentPrimary standing,
         Instant now,
         List<Sentinel> voices) {
@@ -42,7 +42,7 @@ record FailoverInput(
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
     FailoverInput(
-            SentinelQuorum roster, Map<SentinelId, Sentinel> heard, Roles roles, CurrentPrimary standing, Instant now) {
+            SentinelQuorum roster, Map<SentinelId, Sentinel> heard, LastRoleReplies roles, CurrentPrimary standing, Instant now) {
         this(roster, heard, roles, standing, now, voicesAmong(heard, roster, now));
     }
 

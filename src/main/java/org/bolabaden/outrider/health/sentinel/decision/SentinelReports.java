@@ -18,7 +18,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param roster the Sentinels that count towards the majority
  */
 public record SentinelReports(
-        Map<SentinelId, Sentinel> sentinels, Map<Endpoint, SentinelId> places, Roles roles, SentinelQuorum roster) {
+        Map<SentinelId, Sentinel> sentinels, Map<Endpoint, SentinelId> places, LastRoleReplies roles, SentinelQuorum roster) {
     public SentinelReports {
         sentinels = Map.copyOf(sentinels);
         places = Map.copyOf(places);
@@ -28,7 +28,7 @@ public record SentinelReports(
         return new SentinelReports(
                 Map.of(),
                 Map.of(),
-                Roles.none(now),
+                LastRoleReplies.none(now),
                 SentinelQuorum.of(followed.sentinels(), Map.of(), Map.of(), SentinelQuorum.NONE));
     }
 
@@ -55,7 +55,7 @@ public record SentinelReports(
     }
 
     /** Shifts all times when the clock was set, so that each report keeps its age and none lies in the future. */
-    private SentinelReports shifted(Duration step, Roles news) {
+    private SentinelReports shifted(Duration step, LastRoleReplies news) {
         if (step.isZero()) {
             return new SentinelReports(sentinels, places, news, roster);
         }

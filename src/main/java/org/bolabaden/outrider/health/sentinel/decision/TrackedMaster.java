@@ -43,7 +43,7 @@ public record TrackedMaster(
         this(service, master, sentinels, listed, isolation, Set.of());
     }
 
-    public static TrackedMaster of(WatchedService watch, SentinelSettings settings) {
+    public static TrackedMaster of(SinglePrimaryService watch, SentinelSettings settings) {
         return new TrackedMaster(
                 watch.service(),
                 settings.master(),

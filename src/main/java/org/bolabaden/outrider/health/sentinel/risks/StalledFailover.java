@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.answers.WatchedReplica;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.sessions.SentinelFacts;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -170,7 +170,7 @@ record StalledFailover(FailoverReadiness known) {
             return Optional.empty();
         }
         String next = said.watched().stream()
-                .filter(one -> one.has(WatchedReplica.Flaw.NO_PRIORITY))
+                .filter(one -> one.has(SentinelReplicaView.Flaw.NO_PRIORITY))
                 .findFirst()
                 .map(one -> "Send 'CONFIG SET replica-priority 100' to " + one.address() + ".")
                 .orElse("Start the primary, or follow docs/troubleshooting.md#no-good-replica.");
@@ -179,7 +179,7 @@ record StalledFailover(FailoverReadiness known) {
                 "the Sentinel at " + leader + " says that "
                         + said.watched().stream()
                                 .limit(MAX_NAMED)
-                                .map(WatchedReplica::sentence)
+                                .map(SentinelReplicaView::sentence)
                                 .collect(Collectors.joining(", and ")),
                 next));
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
@@ -53,7 +53,7 @@ public final class PrimarySwitchover {
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private final SentinelConnector connector;
-    private final WatchedService watch;
+    private final SinglePrimaryService watch;
     private final Endpoint old;
     private final Supplier<Optional<Endpoint>> offered;
     private final EventSink events;
@@ -67,7 +67,7 @@ public final class PrimarySwitchover {
      */
     public PrimarySwitchover(
             SentinelConnector connector,
-            WatchedService watch,
+            SinglePrimaryService watch,
             Endpoint old,
             Supplier<Optional<Endpoint>> offered,
             EventSink events,

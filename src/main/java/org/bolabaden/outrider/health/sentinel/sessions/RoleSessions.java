@@ -17,11 +17,11 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.ConnectionTarget.LoginUse;
 import org.bolabaden.outrider.support.redis.RedisConnector;
@@ -38,13 +38,13 @@ final class RoleSessions {
     private final InstantSource clock;
     private final Map<ConnectionTarget, Member> members = new HashMap<>();
     private final Set<Endpoint> unpromotable = ConcurrentHashMap.newKeySet();
-    private final Published<List<ConnectionStatus>> reached = new Published<>(List.of());
-    private final Published<Map<Endpoint, PrimaryFacts>> facts = new Published<>(Map.of());
+    private final ObservableValue<List<ConnectionStatus>> reached = new ObservableValue<>(List.of());
+    private final ObservableValue<Map<Endpoint, PrimaryFacts>> facts = new ObservableValue<>(Map.of());
 
     /** One Redis server, reached with one login and TLS setting. */
     private static final class Member {
         private final RoleSession session;
-        private final Map<ServiceName, WatchedService> watches = new HashMap<>();
+        private final Map<ServiceName, SinglePrimaryService> watches = new HashMap<>();
         private Instant since;
         private boolean up;
         private @Nullable String reason;
@@ -68,9 +68,9 @@ final class RoleSessions {
      * @param urgent the services whose backends are asked often
      * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
-    void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
+    void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Instant now = clock.instant();
-        Map<ConnectionTarget, Map<ServiceName, WatchedService>> wanted = wanted(watches);
+        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted = wanted(watches);
         wanted.forEach((place, services) -> {
             Member member = members.get(place);
             if (member == null) {
@@ -98,9 +98,9 @@ final class RoleSessions {
         publishStatus();
     }
 
-    private static Map<ConnectionTarget, Map<ServiceName, WatchedService>> wanted(Collection<WatchedService> watches) {
-        Map<ConnectionTarget, Map<ServiceName, WatchedService>> wanted = new HashMap<>();
-        for (WatchedService watch : watches) {
+    private static Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted(Collection<SinglePrimaryService> watches) {
+        Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted = new HashMap<>();
+        for (SinglePrimaryService watch : watches) {
             for (Endpoint address : watch.listed().keySet()) {
                 place(watch.source(), address)
                         .ifPresent(place -> wanted.computeIfAbsent(place, fresh -> new HashMap<>())
@@ -136,7 +136,7 @@ final class RoleSessions {
                                 names.canonical(replica.of(), watch.listed().keySet()), replica.linked())
                         : role;
                 // An answer that finds the buffer full is dropped; the next one follows within a second.
-                out.offer(new ServiceUpdate(
+                out.offer(new PrimarySignalMessage(
                         service,
                         new SentinelUpdate.Answered(now, session.place().address(), said, asked)));
             });

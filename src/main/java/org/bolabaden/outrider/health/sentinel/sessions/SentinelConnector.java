@@ -24,8 +24,8 @@ import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.internals.VertxLoops;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -39,7 +39,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incoming connector {@code redis-sentinel}. It puts a {@link ServiceUpdate} on its one channel for everything that
+ * The incoming connector {@code redis-sentinel}. It puts a {@link PrimarySignalMessage} on its one channel for everything that
  * a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to, because the registry
  * changes at run time.
  *
@@ -104,10 +104,10 @@ public class SentinelConnector implements InboundConnector {
      * @param urgent the services whose primary may change soon
      * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
-    public void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
+    public void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Sessions all = sessions;
         if (all != null) {
-            List<WatchedService> wanted = List.copyOf(watches);
+            List<SinglePrimaryService> wanted = List.copyOf(watches);
             loop.runOnContext(ignored -> {
                 all.sentinels().follow(wanted, urgent);
                 all.roles().follow(wanted, urgent, offered);

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.ReplyParser;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
-import org.bolabaden.outrider.health.sentinel.answers.WatchedReplica;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -28,7 +28,7 @@ public record SentinelFacts(
         int quorum,
         int replicas,
         Optional<List<Peer>> peers,
-        List<WatchedReplica> watched,
+        List<SentinelReplicaView> watched,
         Timers timers) {
 
     // A Sentinel pings the primary every second.
@@ -69,8 +69,8 @@ public record SentinelFacts(
                 count(master, "num-slaves"),
                 others.map(SentinelFacts::peers),
                 replicas.stream()
-                        .flatMap(fields -> WatchedReplica.parse(fields, master).stream())
-                        .sorted(Comparator.comparing(WatchedReplica::address))
+                        .flatMap(fields -> SentinelReplicaView.parse(fields, master).stream())
+                        .sorted(Comparator.comparing(SentinelReplicaView::address))
                         .toList(),
                 new Timers(
                         tilt,
@@ -116,7 +116,7 @@ public record SentinelFacts(
                 replicas,
                 peers.map(all -> all.stream().map(spelled).toList()),
                 watched.stream()
-                        .map(one -> new WatchedReplica(
+                        .map(one -> new SentinelReplicaView(
                                 names.canonical(one.address(), about.listed().keySet()), one.flaw()))
                         .toList(),
                 timers);

@@ -20,14 +20,14 @@ import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
-import org.bolabaden.outrider.health.sentinel.decision.WatchedService;
+import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.Published;
+import org.bolabaden.outrider.support.observe.ObservableValue;
 import org.bolabaden.outrider.support.redis.ConnectionTarget;
 import org.bolabaden.outrider.support.redis.RedisConnector;
 
@@ -51,8 +51,8 @@ final class SentinelSessions {
     private Map<ServiceName, SentinelSettings> settings = Map.of();
     private Set<ServiceName> urgent = Set.of();
     private boolean looksAgain;
-    private final Published<List<ConnectionStatus>> reached = new Published<>(List.of());
-    private final Published<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts = new Published<>(Map.of());
+    private final ObservableValue<List<ConnectionStatus>> reached = new ObservableValue<>(List.of());
+    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts = new ObservableValue<>(Map.of());
 
     /** One Sentinel, reached with one login and TLS setting. */
     private static final class Member {
@@ -94,10 +94,10 @@ final class SentinelSessions {
      *
      * @param soon the services whose primary may change soon
      */
-    void follow(Collection<WatchedService> watches, Set<ServiceName> soon) {
+    void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> soon) {
         Map<ServiceName, TrackedMaster> next = new HashMap<>();
         Map<ServiceName, SentinelSettings> how = new HashMap<>();
-        for (WatchedService watch : watches) {
+        for (SinglePrimaryService watch : watches) {
             if (watch.source() instanceof PrimarySource.Sentinels sentinels) {
                 next.put(watch.service(), TrackedMaster.of(watch, sentinels.settings()));
                 how.put(watch.service(), sentinels.settings());
@@ -169,7 +169,7 @@ final class SentinelSessions {
         services.forEach(service -> member.relays.computeIfAbsent(
                 service,
                 name -> new SentinelSignalSequencer(
-                        member.session.place().address(), signal -> out.offer(new ServiceUpdate(name, signal)))));
+                        member.session.place().address(), signal -> out.offer(new PrimarySignalMessage(name, signal)))));
         member.session.about(
                 services.stream()
                         .map(followed::get)

@@ -5,7 +5,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
@@ -13,9 +13,9 @@ import org.eclipse.microprofile.reactive.messaging.Message;
  * is asked again later. That only costs time, because the next answers hold everything that counts. Only one thread may
  * offer signals.
  */
-final class UpdateBuffer implements Flow.Publisher<Message<ServiceUpdate>> {
-    private final BlockingQueue<Message<ServiceUpdate>> waiting;
-    private final UnicastProcessor<Message<ServiceUpdate>> channel;
+final class UpdateBuffer implements Flow.Publisher<Message<PrimarySignalMessage>> {
+    private final BlockingQueue<Message<PrimarySignalMessage>> waiting;
+    private final UnicastProcessor<Message<PrimarySignalMessage>> channel;
     private final AtomicLong refused = new AtomicLong();
 
     UpdateBuffer(int capacity) {
@@ -24,7 +24,7 @@ final class UpdateBuffer implements Flow.Publisher<Message<ServiceUpdate>> {
     }
 
     /** Adds the signal, or returns false if the buffer is full. */
-    boolean offer(ServiceUpdate signal) {
+    boolean offer(PrimarySignalMessage signal) {
         if (waiting.remainingCapacity() == 0) {
             refused.incrementAndGet();
             return false;
@@ -39,7 +39,7 @@ final class UpdateBuffer implements Flow.Publisher<Message<ServiceUpdate>> {
     }
 
     @Override
-    public void subscribe(Flow.Subscriber<? super Message<ServiceUpdate>> next) {
+    public void subscribe(Flow.Subscriber<? super Message<PrimarySignalMessage>> next) {
         channel.subscribe(next);
     }
 }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.Admission;
+import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.fleet.peers.proof.Nonces;
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.fleet.peers.proof.PeerRequest;
 import org.bolabaden.outrider.fleet.peers.proof.PeerToken;
 import org.bolabaden.outrider.report.api.connections.ConnectionTimeouts;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 
 /**
  * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
@@ -33,13 +33,13 @@ public class PeerAuthentication {
             "only the sidecars of the other nodes may read this, by the token of peers.token_file; to read it"
                     + " by hand, send 'Authorization: Bearer TOKEN'";
 
-    private final Stages stages;
+    private final QueryableStages stages;
     private final TokenCheck tokens;
     private final ConnectionTimeouts connections;
     private final PeerToken token;
     private final Nonces nonces;
 
-    PeerAuthentication(Stages stages, TokenCheck tokens, ConnectionTimeouts connections) {
+    PeerAuthentication(QueryableStages stages, TokenCheck tokens, ConnectionTimeouts connections) {
         this.stages = stages;
         this.tokens = tokens;
         this.connections = connections;
@@ -116,17 +116,17 @@ public class PeerAuthentication {
                         "only the sidecar of another node may read this; a bearer token is not accepted",
                         PeerRequest.challenge(nonces.current())));
         byProof(signed, key, request).requireMeans(stages.settings().node());
-        Admission admission = admission(request);
-        if (admission != Admission.LISTED) {
+        PeerAdmission admission = admission(request);
+        if (admission != PeerAdmission.LISTED) {
             throw new ForbiddenException(admission.refusal());
         }
         return new Proven(signed.question(), key);
     }
 
     /** Returns whether the sender of an admitted request is a node of the fleet, and takes note of its call. */
-    public Admission admission(HttpServerRequest request) {
+    public PeerAdmission admission(HttpServerRequest request) {
         return CallerResolver.isOperator(request)
-                ? Admission.LISTED
+                ? PeerAdmission.LISTED
                 : stages.peers()
                         .membership()
                         .admit(CallingPeerInfo.read(

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.health.drain.Drains;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -25,11 +25,11 @@ public final class AgentCheck implements AutoCloseable {
     private static final int IDLE_SECONDS = 5;
 
     private final Vertx vertx;
-    private final Stages stages;
+    private final QueryableStages stages;
     private final PreUpgradeDrains earlier;
     private final NetServer server;
 
-    private AgentCheck(Vertx vertx, Stages stages) {
+    private AgentCheck(Vertx vertx, QueryableStages stages) {
         this.vertx = vertx;
         this.stages = stages;
         this.earlier = PreUpgradeDrains.at(
@@ -40,7 +40,7 @@ public final class AgentCheck implements AutoCloseable {
     }
 
     /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
-    public static AgentCheck start(Vertx vertx, Endpoint listen, Stages stages) {
+    public static AgentCheck start(Vertx vertx, Endpoint listen, QueryableStages stages) {
         AgentCheck check = new AgentCheck(vertx, stages);
         check.server
                 .listen(listen.port(), listen.host())
@@ -67,7 +67,7 @@ public final class AgentCheck implements AutoCloseable {
 
     private void answer(NetSocket socket, Buffer question) {
         Drains drains = stages.drains().inForce();
-        AgentAnswer.to(
+        AgentCheckReply.to(
                         question.toString(StandardCharsets.UTF_8),
                         stages.settings().node(),
                         stages.plan(),

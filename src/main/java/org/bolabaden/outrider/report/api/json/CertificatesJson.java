@@ -13,7 +13,7 @@ import org.bolabaden.outrider.apply.certificates.CertificateStage;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 
 /** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
 @RegisterForReflection
@@ -71,7 +71,7 @@ public final class CertificatesJson {
     /** The sets of names for which this node is ordering a certificate now. */
     public record Renewals(List<List<String>> renewing) {}
 
-    public static Listing of(Stages stages, Instant now) {
+    public static Listing of(QueryableStages stages, Instant now) {
         CertificateStage stage = stages.certificates();
         Map<String, List<CertificateFacts>> byNode = new TreeMap<>();
         stage.report().ifPresent(own -> {

@@ -7,9 +7,9 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.ServiceContainers;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.Verdict;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 
 /**
  * What is known of a backend beyond its checks and its plan.
@@ -29,7 +29,7 @@ public record CopyDetails(
     }
 
     /** Returns the details of each backend by the latest verdict, for one answer of the API. */
-    static Source of(Stages stages) {
+    static Source of(QueryableStages stages) {
         Peers fleet = stages.peers().fleet();
         ServiceContainers own = stages.discovery().view().serviceContainers();
         FailingCopies failing =
@@ -38,7 +38,7 @@ public record CopyDetails(
             Optional<NodeReport> report = fleet.of(backend.node()).flatMap(Peer::view);
             ServiceContainers runs =
                     backend.local() ? own : report.map(NodeReport::runs).orElse(ServiceContainers.NONE);
-            List<NameFault> faults = backend.local()
+            List<HostNameFault> faults = backend.local()
                     ? stages.frontDoor().failedContainers()
                     : report.map(NodeReport::faults).orElse(List.of());
             List<ServiceJson.Container> containers = runs.behind(backend.id().service()).stream()

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.Copies;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfiguredService;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /**
@@ -158,7 +158,7 @@ public final class DiscoveredJson {
      */
     public record Home(String router, String rule, String reason) {}
 
-    public static Discovered discovered(Stages stages) {
+    public static Discovered discovered(QueryableStages stages) {
         DiscoveryStatus status = stages.discovery().view().status();
         return new Discovered(
                 status.on(),
@@ -199,8 +199,8 @@ public final class DiscoveredJson {
                 status.on() ? ports(stages) : List.of());
     }
 
-    private static List<Port> ports(Stages stages) {
-        ContainerAccesses accesses = new ContainerAccesses(stages);
+    private static List<Port> ports(QueryableStages stages) {
+        ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
         return stages.plan().services().values().stream()
                 .map(ServicePlan::service)
                 .flatMap(service -> accesses.of(service).stream()
@@ -218,13 +218,13 @@ public final class DiscoveredJson {
                                         .distinct()
                                         .toList()),
                                 Optional.of(service.copies())
-                                        .filter(Copies::isSaid)
-                                        .map(Copies::word),
+                                        .filter(ReplicaMode::isSaid)
+                                        .map(ReplicaMode::word),
                                 access)))
                 .toList();
     }
 
-    private static Passed passed(PassthroughName one) {
+    private static Passed passed(SniRouteStatus one) {
         return new Passed(
                 one.name().host(),
                 one.name().port(),
@@ -235,16 +235,16 @@ public final class DiscoveredJson {
                 one.reason());
     }
 
-    private static List<Application> applications(Stages stages) {
+    private static List<Application> applications(QueryableStages stages) {
         NodeName self = stages.services().nameOf(stages.settings().node());
         return stages.discovery().view().own().stream()
                 .flatMap(word ->
-                        org.bolabaden.outrider.fleet.discovery.Application.of(word, self, stages.services()).stream())
+                        org.bolabaden.outrider.fleet.discovery.DiscoveredApplication.of(word, self, stages.services()).stream())
                 .map(one -> new Application(one.name(), one.routers(), one.services()))
                 .toList();
     }
 
-    private static List<Written> written(Stages stages) {
+    private static List<Written> written(QueryableStages stages) {
         return ConfiguredService.of(
                         stages.registry().running().registry(),
                         stages.discovery().view().told())
@@ -264,10 +264,10 @@ public final class DiscoveredJson {
                         service.name().value(),
                         route.router(),
                         RuleRedactor.of(route.rule()),
-                        route.guard() != RouteGuard.NONE,
+                        route.guard() != GuardMiddlewareKind.NONE,
                         Optional.of(route.guard())
-                                .filter(guard -> guard != RouteGuard.NONE)
-                                .map(RouteGuard::word),
+                                .filter(guard -> guard != GuardMiddlewareKind.NONE)
+                                .map(GuardMiddlewareKind::word),
                         route.since(),
                         service.backends().stream()
                                 .map(backend -> backend.node().value())
@@ -275,6 +275,6 @@ public final class DiscoveredJson {
                         route.apart().stream().map(NodeName::value).toList(),
                         Optional.of(route.copies())
                                 .filter(said -> said.isSaid())
-                                .map(Copies::word)));
+                                .map(ReplicaMode::word)));
     }
 }

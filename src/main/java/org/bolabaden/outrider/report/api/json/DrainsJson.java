@@ -13,7 +13,7 @@ import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
 import org.bolabaden.outrider.report.stages.ServiceMaintenanceNotice;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
@@ -105,23 +105,23 @@ public final class DrainsJson {
             @Schema(name = "move_primary") Optional<Boolean> movePrimary,
             Optional<String> message) {}
 
-    public static List<Drain> drains(Stages stages) {
+    public static List<Drain> drains(QueryableStages stages) {
         return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
     }
 
     /** Returns the drains without their session counts, which would cost a query to HAProxy. */
-    static List<Drain> withoutSessions(Stages stages) {
+    static List<Drain> withoutSessions(QueryableStages stages) {
         return drains(stages, Map.of());
     }
 
-    private static List<Drain> drains(Stages stages, Map<BackendId, SessionCount.Busy> busy) {
+    private static List<Drain> drains(QueryableStages stages, Map<BackendId, SessionCount.Busy> busy) {
         return stages.drains().inForce().all().stream()
                 .map(drain -> drain(drain, stages, busy))
                 .toList();
     }
 
     public static Drain drain(
-            org.bolabaden.outrider.health.drain.Drain drain, Stages stages, Map<BackendId, SessionCount.Busy> busy) {
+            org.bolabaden.outrider.health.drain.Drain drain, QueryableStages stages, Map<BackendId, SessionCount.Busy> busy) {
         Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
         List<BackendId> drained = drain.target().among(stages.drainable());
         drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.report.verdict.RouteEvidence;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseKind;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 
 /** Tells at which backends requests fail, by the verdict's causes and by what each copy's own node has seen. It judges nothing anew. Pure. */
 final class FailingCopies {
@@ -34,7 +34,7 @@ final class FailingCopies {
      * @param serving whether it gets this node's requests, so that the failure of its service is its own
      * @param faults those that its node has found
      */
-    Optional<String> why(BackendId backend, boolean serving, List<NameFault> faults) {
+    Optional<String> why(BackendId backend, boolean serving, List<HostNameFault> faults) {
         String service = backend.service().value();
         return Optional.ofNullable(ofBackends.get(backend.toString()))
                 .or(() -> faults.stream()

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.Uptime;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.cause.Condition;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -127,7 +127,7 @@ public final class PageJson {
      * @param names the services to include; empty for all
      * @param latency whether each backend comes with the durations of its last checks
      */
-    public static Page page(Stages stages, Set<String> names, boolean latency) {
+    public static Page page(QueryableStages stages, Set<String> names, boolean latency) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         Verdict overview = stages.overview();
         Rows rows = new Rows(
@@ -158,7 +158,7 @@ public final class PageJson {
 
     /** Makes the rows of one page. */
     private record Rows(
-            Stages stages,
+            QueryableStages stages,
             Verdict overview,
             Map<BackendId, BackendHealth> health,
             EffectiveBackends proxies,
@@ -186,7 +186,7 @@ public final class PageJson {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    PassedServiceJson.cells(passed, details),
+                    PassthroughServiceJson.cells(passed, details),
                     overview.services().getOrDefault(name, Condition.UNKNOWN),
                     Optional.empty(),
                     uptime.hours(),

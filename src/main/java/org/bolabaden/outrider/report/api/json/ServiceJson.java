@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.values.BackendId;
-import org.bolabaden.outrider.fleet.docker.CopyContainer;
+import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.health.probe.ProbeResult;
 import org.bolabaden.outrider.health.sentinel.PrimaryStatus;
@@ -19,7 +19,7 @@ import org.bolabaden.outrider.plan.EffectiveBackends;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.report.history.HistoryStage;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.support.observe.Traffic;
 
 /** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
@@ -122,7 +122,7 @@ public final class ServiceJson {
      * @param logs the command that shows its log, on the backend's node
      */
     public record Container(String name, Optional<String> image, String logs) {
-        static Container of(CopyContainer container) {
+        static Container of(ReplicaContainerInfo container) {
             return new Container(container.name(), container.image(), "docker logs --tail 50 " + container.name());
         }
     }
@@ -175,30 +175,30 @@ public final class ServiceJson {
             String reason,
             Optional<EffectiveBackends.Out> out) {}
 
-    public static List<Service> services(Stages stages) {
+    public static List<Service> services(QueryableStages stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
         EffectiveBackends proxies = stages.proxies();
         var all = stages.plan();
-        ContainerAccesses accesses = new ContainerAccesses(stages);
+        ContainerAccessFactory accesses = new ContainerAccessFactory(stages);
         CopyDetails.Source details = CopyDetails.of(stages);
         return Stream.concat(
                         all.services().values().stream()
                                 .map(plan -> service(plan, health, proxies, stages, accesses, details)),
-                        PlannedRouting.of(all).passed().stream().map(passed -> PassedServiceJson.of(passed, details)))
+                        PlannedRouting.of(all).passed().stream().map(passed -> PassthroughServiceJson.of(passed, details)))
                 .toList();
     }
 
     /** Returns the service with this name, or the one that serves this host and path. */
-    public static Service service(String name, Stages stages) {
+    public static Service service(String name, QueryableStages stages) {
         CopyDetails.Source details = CopyDetails.of(stages);
         return ServiceLookup.passed(name, stages)
-                .map(passed -> PassedServiceJson.of(passed, details))
+                .map(passed -> PassthroughServiceJson.of(passed, details))
                 .orElseGet(() -> service(
                         ServiceLookup.find(name, stages),
                         stages.health().snapshot(),
                         stages.proxies(),
                         stages,
-                        new ContainerAccesses(stages),
+                        new ContainerAccessFactory(stages),
                         details));
     }
 
@@ -206,8 +206,8 @@ public final class ServiceJson {
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
             EffectiveBackends proxies,
-            Stages stages,
-            ContainerAccesses accesses,
+            QueryableStages stages,
+            ContainerAccessFactory accesses,
             CopyDetails.Source details) {
         return service(
                 plan,
@@ -328,7 +328,7 @@ public final class ServiceJson {
         return Math.round(nanos / 1_000.0) / 1_000.0;
     }
 
-    public static Plan plan(Stages stages) {
+    public static Plan plan(QueryableStages stages) {
         List<PlannedServer> servers = new ArrayList<>();
         EffectiveBackends proxies = stages.proxies();
         stages.plan().services().values().forEach(service -> {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
 import org.bolabaden.outrider.health.verdicts.SuspectedPartition;
-import org.bolabaden.outrider.report.stages.Stages;
+import org.bolabaden.outrider.report.stages.QueryableStages;
 import org.bolabaden.outrider.report.verdict.Verdict;
 import org.bolabaden.outrider.support.observe.Version;
 
@@ -121,7 +121,7 @@ public final class StatusJson {
      */
     public record Problem(String type, String title, int status, String detail) {}
 
-    public static Status status(Stages stages) {
+    public static Status status(QueryableStages stages) {
         List<ServiceJson.Service> services = ServiceJson.services(stages);
         List<ServiceJson.Backend> backends = services.stream()
                 .flatMap(service -> service.backends().stream())
@@ -160,13 +160,13 @@ public final class StatusJson {
     }
 
     /** Returns whether the registry and all outputs match the configuration files. */
-    private static boolean isSettled(Stages stages) {
+    private static boolean isSettled(QueryableStages stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
                 && stages.outputs().statuses().stream().allMatch(output -> output.state() == OutputStatus.State.LIVE);
     }
 
-    public static RegistryStatus registry(Stages stages) {
+    public static RegistryStatus registry(QueryableStages stages) {
         DistributionStatus came = stages.distribution().status();
         return new RegistryStatus(
                 stages.services().files(),
@@ -193,14 +193,14 @@ public final class StatusJson {
                 .toList();
     }
 
-    public static Reloaded reloaded(Stages stages) {
+    public static Reloaded reloaded(QueryableStages stages) {
         return new Reloaded(
                 isSettled(stages) ? "ok" : "degraded",
                 registry(stages),
                 outputs(stages.outputs().statuses()));
     }
 
-    static HaproxyStatus haproxy(Stages stages) {
+    static HaproxyStatus haproxy(QueryableStages stages) {
         Optional<ActualState> actual = stages.actual();
         NodeSettings.Haproxy settings = stages.settings().haproxy();
         return new HaproxyStatus(

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.report.notify.AlertmanagerBody;
 import org.bolabaden.outrider.report.notify.DiscordBody;
 import org.bolabaden.outrider.report.notify.Message;
@@ -20,7 +20,7 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
         return new ChannelRequest(HttpMethod.POST, url, headers, body);
     }
 
-    static ChannelRequest of(Delivery delivery, Receiver.Channel channel, Receiver.Pace pace, SecretFiles secrets)
+    static ChannelRequest of(Delivery delivery, NotificationReceiver.Channel channel, NotificationReceiver.Pace pace, SecretFiles secrets)
             throws IOException {
         Message message = delivery.message();
         URI url = secrets.url(channel.url());
@@ -36,7 +36,7 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
                         PlainTextBodies.telegram(message, channel.room()));
             case GOTIFY -> post(below(url, "/message"), Map.of("X-Gotify-Key", token), PlainTextBodies.gotify(message));
             case MATTERMOST -> post(url, Map.of(), PlainTextBodies.mattermost(message));
-            case APPRISE -> post(url, AppriseAnswer.LOG_LEVEL, PlainTextBodies.apprise(message));
+            case APPRISE -> post(url, AppriseResponse.LOG_LEVEL, PlainTextBodies.apprise(message));
             case TEAMS -> post(url, Map.of(), PlainTextBodies.teams(message));
             case ALERTMANAGER ->
                 post(below(url, "/api/v2/alerts"), bearer, AlertmanagerBody.of(message, pace.repeatAfter()));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.json.JsonTrees;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
@@ -24,22 +24,22 @@ final class HttpPost {
     private static final int LONGEST_READ = 4_096;
     private static final double LONGEST_PAUSE_SECONDS = 3_600;
 
-    private final HttpCaller http;
+    private final VertxHttpClient http;
 
     HttpPost(Vertx vertx, Duration deadline) {
-        this.http = new HttpCaller(vertx, deadline, LONGEST_READ);
+        this.http = new VertxHttpClient(vertx, deadline, LONGEST_READ);
     }
 
     /** Sends the request. The future fails if no response comes. */
     Future<Outcome> send(ChannelRequest asked, Optional<Path> ca) {
-        RequestOptions request = HttpCaller.request(asked.method(), asked.url())
+        RequestOptions request = VertxHttpClient.request(asked.method(), asked.url())
                 .putHeader("Content-Type", "application/json; charset=utf-8");
         asked.headers().forEach(request::putHeader);
         HttpClientOptions tls = new HttpClientOptions().setTrustOptions(SystemTrustManager.options(ca));
         return http.send(request, asked.body(), tls).map(HttpPost::judge);
     }
 
-    static Outcome judge(HttpCaller.Answer answer) {
+    static Outcome judge(VertxHttpClient.Answer answer) {
         String words = "HTTP " + answer.status() + told(answer.body());
         if (answer.status() >= 200 && answer.status() < 300) {
             return new Outcome.Delivered(words);
@@ -75,7 +75,7 @@ final class HttpPost {
      * Returns the pause that the receiver asks for. Slack and ntfy give it in a header, in whole seconds; Discord,
      * Telegram and Matrix give it in their JSON.
      */
-    private static Optional<Duration> pause(HttpCaller.Answer answer) {
+    private static Optional<Duration> pause(VertxHttpClient.Answer answer) {
         return retryAfterInBody(answer.body())
                 .or(() -> answer.retryAfter().flatMap(HttpPost::seconds))
                 .filter(seconds -> seconds >= 0)

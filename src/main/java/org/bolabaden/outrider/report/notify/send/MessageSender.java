@@ -7,19 +7,19 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Discord;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Email;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Ntfy;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Slack;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Token;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Webhook;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Discord;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Email;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Slack;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Token;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Webhook;
 import org.bolabaden.outrider.report.notify.MailText;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.NtfyBody;
 import org.bolabaden.outrider.report.notify.SlackBody;
 import org.bolabaden.outrider.report.notify.WebhookBody;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
 
@@ -50,11 +50,11 @@ public final class MessageSender {
      *
      * @throws InterruptedException when the thread is asked to stop
      */
-    public Outcome deliver(Message message, Receiver receiver) throws InterruptedException {
+    public Outcome deliver(Message message, NotificationReceiver receiver) throws InterruptedException {
         return deliver(Delivery.first(message), receiver);
     }
 
-    Outcome deliver(Delivery delivery, Receiver receiver) throws InterruptedException {
+    Outcome deliver(Delivery delivery, NotificationReceiver receiver) throws InterruptedException {
         SecretFiles secrets = new SecretFiles();
         Duration within = receiver.target() instanceof Email ? MAIL_DEADLINE : HTTP_DEADLINE;
         return switch (attempt(delivery, receiver, secrets, within)) {
@@ -90,19 +90,19 @@ public final class MessageSender {
                 clean.startsWith("HTTP ") ? ProgramOutputRedactor.ofAny().shown(clean) : clean, LONGEST_TOLD);
     }
 
-    private Outcome attempt(Delivery delivery, Receiver receiver, SecretFiles secrets, Duration within)
+    private Outcome attempt(Delivery delivery, NotificationReceiver receiver, SecretFiles secrets, Duration within)
             throws InterruptedException {
         try {
-            Outcome outcome = HttpCaller.await(send(delivery, receiver, secrets), within);
+            Outcome outcome = VertxHttpClient.await(send(delivery, receiver, secrets), within);
             return receiver.target() instanceof Webhook ? outcome : HttpPost.ofMessagingService(outcome);
         } catch (IOException failed) {
-            return Outcome.Failed.because(HttpCaller.words(failed));
+            return Outcome.Failed.because(VertxHttpClient.words(failed));
         } catch (IllegalArgumentException impossible) {
-            return Outcome.Failed.because("cannot be sent: " + HttpCaller.words(impossible));
+            return Outcome.Failed.because("cannot be sent: " + VertxHttpClient.words(impossible));
         }
     }
 
-    private Future<Outcome> send(Delivery delivery, Receiver receiver, SecretFiles secrets) throws IOException {
+    private Future<Outcome> send(Delivery delivery, NotificationReceiver receiver, SecretFiles secrets) throws IOException {
         Message message = delivery.message();
         return switch (receiver.target()) {
             case Webhook hook -> webhook(message, receiver, hook, secrets);
@@ -112,16 +112,16 @@ public final class MessageSender {
             case Slack slack ->
                 http.send(
                         ChannelRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)), receiver.ca());
-            case Receiver.Channel channel ->
+            case NotificationReceiver.Channel channel ->
                 http.send(ChannelRequest.of(delivery, channel, receiver.pace(), secrets), receiver.ca())
-                        .map(outcome -> channel.service() == Receiver.Messenger.APPRISE
-                                ? AppriseAnswer.judge(outcome)
+                        .map(outcome -> channel.service() == NotificationReceiver.Messenger.APPRISE
+                                ? AppriseResponse.judge(outcome)
                                 : outcome);
             case Email email -> mail.send(email, receiver.ca(), MailText.of(message), message.node(), secrets);
         };
     }
 
-    private Future<Outcome> webhook(Message message, Receiver receiver, Webhook hook, SecretFiles secrets)
+    private Future<Outcome> webhook(Message message, NotificationReceiver receiver, Webhook hook, SecretFiles secrets)
             throws IOException {
         String body = WebhookBody.of(message);
         Map<String, String> headers = new LinkedHashMap<>();
@@ -141,7 +141,7 @@ public final class MessageSender {
     /**
      * Publishes to ntfy. The topic is the last segment of the URL's path, and the JSON is posted to the path above it.
      */
-    private Future<Outcome> ntfy(Message message, Receiver receiver, Ntfy ntfy, SecretFiles secrets)
+    private Future<Outcome> ntfy(Message message, NotificationReceiver receiver, Ntfy ntfy, SecretFiles secrets)
             throws IOException {
         URI url = secrets.url(ntfy.url());
         String path = url.getPath() == null ? "" : url.getPath();

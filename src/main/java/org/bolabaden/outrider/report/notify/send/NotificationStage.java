@@ -14,12 +14,12 @@ import org.bolabaden.outrider.config.registry.Configuration;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.notify.Alarms;
-import org.bolabaden.outrider.report.notify.NoticeTracker;
+import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
@@ -37,7 +37,7 @@ public final class NotificationStage implements Stage, CauseSource {
     private final LatestVerdict verdict;
     private final Supplier<Plan> plan;
     private final Runnable unfollow;
-    private volatile PeerLink link = PeerLink.NONE;
+    private volatile PeerDeliverySync link = PeerDeliverySync.NONE;
     private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
     /** Subscribes to the verdict and the event log. No receiver is notified before {@link #follow} is called. */
@@ -73,7 +73,7 @@ public final class NotificationStage implements Stage, CauseSource {
     }
 
     /** Takes the way to the peers, whose stage is made after this one. */
-    public void shareWith(PeerLink peers) {
+    public void shareWith(PeerDeliverySync peers) {
         link = peers;
     }
 
@@ -112,7 +112,7 @@ public final class NotificationStage implements Stage, CauseSource {
     }
 
     /** Sets the receivers that are notified from now on. */
-    public synchronized void follow(List<Receiver> receivers) {
+    public synchronized void follow(List<NotificationReceiver> receivers) {
         Map<String, ReceiverWorker> next = new LinkedHashMap<>();
         receivers.forEach(receiver -> next.put(receiver.name(), workerFor(receiver)));
         Map<String, ReceiverWorker> before = receiverWorkers;
@@ -125,7 +125,7 @@ public final class NotificationStage implements Stage, CauseSource {
         });
     }
 
-    private ReceiverWorker workerFor(Receiver receiver) {
+    private ReceiverWorker workerFor(NotificationReceiver receiver) {
         ReceiverWorker known = receiverWorkers.get(receiver.name());
         if (known == null) {
             counts.begin(receiver.name());
@@ -139,27 +139,27 @@ public final class NotificationStage implements Stage, CauseSource {
 
     /** Ends the open problems of everything that the new settings and registry no longer list. */
     public void dropUnlisted(NodeSettings settings, Registry registry) {
-        Set<NoticeTracker.Listed> listed = listed(settings, registry);
+        Set<NotificationTracker.Listed> listed = listed(settings, registry);
         receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));
     }
 
-    private static Set<NoticeTracker.Listed> listed(NodeSettings settings, Registry registry) {
-        Set<NoticeTracker.Listed> all = new HashSet<>();
+    private static Set<NotificationTracker.Listed> listed(NodeSettings settings, Registry registry) {
+        Set<NotificationTracker.Listed> all = new HashSet<>();
         settings.receivers().forEach(receiver -> all.add(unserved(receiver.name())));
         settings.templates()
                 .forEach(template -> all.add(unserved(template.output().toString())));
         registry.services().values().forEach(service -> {
             Optional<String> name = Optional.of(service.name().value());
-            all.add(new NoticeTracker.Listed(name, Optional.empty()));
+            all.add(new NotificationTracker.Listed(name, Optional.empty()));
             service.backends()
-                    .forEach(backend -> all.add(new NoticeTracker.Listed(
+                    .forEach(backend -> all.add(new NotificationTracker.Listed(
                             name, Optional.of(backend.id().endpoint().toString()))));
         });
         return all;
     }
 
-    private static NoticeTracker.Listed unserved(String what) {
-        return new NoticeTracker.Listed(Optional.empty(), Optional.of(what));
+    private static NotificationTracker.Listed unserved(String what) {
+        return new NotificationTracker.Listed(Optional.empty(), Optional.of(what));
     }
 
     /** Stops all receivers' threads. A message that is being sent may be lost. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.proof.PeerKey;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
 import org.bolabaden.outrider.support.process.BootId;
@@ -25,7 +25,7 @@ final class ReceiverIdentity {
     private final MemoizedResult<String> hash = new MemoizedResult<>();
 
     /** Reads the receiver's files. Returns empty if it hears from every node, or if a file cannot be read. */
-    Optional<String> of(Receiver.Target target) {
+    Optional<String> of(NotificationReceiver.Target target) {
         if (!target.isReadByPeople()) {
             return Optional.empty();
         }
@@ -37,20 +37,20 @@ final class ReceiverIdentity {
         }
     }
 
-    private static String place(Receiver.Target target, SecretFiles secrets) throws IOException {
+    private static String place(NotificationReceiver.Target target, SecretFiles secrets) throws IOException {
         return switch (target) {
-            case Receiver.Webhook hook -> place(secrets.url(hook.url()));
-            case Receiver.Ntfy ntfy -> place(secrets.url(ntfy.url()));
-            case Receiver.Discord discord -> place(secrets.url(discord.url()));
-            case Receiver.Slack slack -> place(secrets.url(slack.url()));
-            case Receiver.Channel channel -> place(secrets.url(channel.url())) + " " + room(channel, secrets);
-            case Receiver.Email email ->
+            case NotificationReceiver.Webhook hook -> place(secrets.url(hook.url()));
+            case NotificationReceiver.Ntfy ntfy -> place(secrets.url(ntfy.url()));
+            case NotificationReceiver.Discord discord -> place(secrets.url(discord.url()));
+            case NotificationReceiver.Slack slack -> place(secrets.url(slack.url()));
+            case NotificationReceiver.Channel channel -> place(secrets.url(channel.url())) + " " + room(channel, secrets);
+            case NotificationReceiver.Email email ->
                 scope(email.server().host()) + email.server() + " " + new TreeSet<>(email.to());
         };
     }
 
     /** Gotify has no rooms: its token says who gets the message. */
-    private static String room(Receiver.Channel channel, SecretFiles secrets) throws IOException {
+    private static String room(NotificationReceiver.Channel channel, SecretFiles secrets) throws IOException {
         return channel.room().isEmpty() && channel.tokenFile().isPresent()
                 ? secrets.secret(channel.tokenFile().get())
                 : channel.room();

@@ -13,22 +13,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.report.notify.Alarms;
 import org.bolabaden.outrider.report.notify.Message;
-import org.bolabaden.outrider.report.notify.NoticeTracker;
+import org.bolabaden.outrider.report.notify.NotificationTracker;
 import org.bolabaden.outrider.report.notify.ReceiverRules;
 import org.bolabaden.outrider.report.notify.SenderStagger;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.RecordedEvent;
-import org.bolabaden.outrider.support.observe.Worker;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of one receiver. Events arrive through a bounded queue, and a {@link NoticeTracker} keeps what is to be
+ * The thread of one receiver. Events arrive through a bounded queue, and a {@link NotificationTracker} keeps what is to be
  * sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
  */
 final class ReceiverWorker implements AutoCloseable {
@@ -48,32 +48,32 @@ final class ReceiverWorker implements AutoCloseable {
     private final EventSink events;
     private final DeliveryCounts counts;
     private final Supplier<Optional<Alarms>> alarms;
-    private final NoticeTracker tracker;
+    private final NotificationTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
-    private final AtomicReference<@Nullable Predicate<NoticeTracker.Listed>> listed = new AtomicReference<>();
+    private final AtomicReference<@Nullable Predicate<NotificationTracker.Listed>> listed = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Cause>> inherited = new AtomicReference<>();
-    private final Worker worker;
+    private final PeriodicWorker worker;
     private final ReceiverFault fault;
-    private final Supplier<PeerLink> link;
+    private final Supplier<PeerDeliverySync> link;
     private final SenderStagger sendingTurn;
     private final ReceiverIdentity identity = new ReceiverIdentity();
     private volatile Optional<ReceiverReport> report = Optional.empty();
-    private volatile Receiver receiver;
+    private volatile NotificationReceiver receiver;
     // This field and the following ones are used only by the worker's thread.
-    private Receiver followed;
+    private NotificationReceiver followed;
     private Optional<Delivery> undelivered = Optional.empty();
-    private Optional<Retries> retries = Optional.empty();
+    private Optional<DeliveryRetrySchedule> retries = Optional.empty();
 
     ReceiverWorker(
-            Receiver receiver,
+            NotificationReceiver receiver,
             String node,
             MessageSender sender,
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts,
             Supplier<Optional<Alarms>> alarms,
-            Supplier<PeerLink> link) {
+            Supplier<PeerDeliverySync> link) {
         this.link = link;
         this.alarms = alarms;
         this.receiver = receiver;
@@ -84,8 +84,8 @@ final class ReceiverWorker implements AutoCloseable {
         this.counts = counts;
         this.fault = new ReceiverFault(receiver.name(), events);
         this.sendingTurn = new SenderStagger(node);
-        this.tracker = new NoticeTracker(node, ReceiverRules.of(receiver), clock.instant());
-        this.worker = new Worker(
+        this.tracker = new NotificationTracker(node, ReceiverRules.of(receiver), clock.instant());
+        this.worker = new PeriodicWorker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
         worker.start();
     }
@@ -94,7 +94,7 @@ final class ReceiverWorker implements AutoCloseable {
         events.emit(Event.error("notifications_fault").reason("receiver " + receiver.name() + ": " + bug));
     }
 
-    Receiver receiver() {
+    NotificationReceiver receiver() {
         return receiver;
     }
 
@@ -121,13 +121,13 @@ final class ReceiverWorker implements AutoCloseable {
      * Applies a notification receiver's changed settings at once, and keeps the record of what it was already notified
      * of.
      */
-    void change(Receiver changed) {
+    void change(NotificationReceiver changed) {
         receiver = changed;
         worker.wake();
     }
 
     /** Ends the problems of services and backends that are no longer configured. */
-    void dropUnlisted(Predicate<NoticeTracker.Listed> now) {
+    void dropUnlisted(Predicate<NotificationTracker.Listed> now) {
         listed.set(now);
         worker.wake();
     }
@@ -204,14 +204,14 @@ final class ReceiverWorker implements AutoCloseable {
             counts.dropped(receiver.name(), lost);
             tracker.missed(lost, clock.instant());
         }
-        Receiver wanted = receiver;
+        NotificationReceiver wanted = receiver;
         if (!wanted.equals(followed)) {
             followed = wanted;
             tracker.follow(ReceiverRules.of(wanted));
             retries = Optional.empty();
             tryAgain(clock.instant());
         }
-        Predicate<NoticeTracker.Listed> now = listed.getAndSet(null);
+        Predicate<NotificationTracker.Listed> now = listed.getAndSet(null);
         if (now != null) {
             tracker.retain(now, clock.instant());
         }
@@ -237,7 +237,7 @@ final class ReceiverWorker implements AutoCloseable {
             case Outcome.Failed failed -> {
                 undelivered = Optional.of(delivery);
                 counts.failed(receiver.name());
-                Retries next = new Retries(retries.map(Retries::failures).orElse(0) + 1, failed, clock.instant());
+                DeliveryRetrySchedule next = new DeliveryRetrySchedule(retries.map(DeliveryRetrySchedule::failures).orElse(0) + 1, failed, clock.instant());
                 retries = Optional.of(next);
                 if (next.isFault()) {
                     fault.begins(failed.words() + "; Outrider retries, and keeps the pending alerts", now);

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
 import org.bolabaden.outrider.support.secret.SecretFile;
 
 /** Reads the secrets of one delivery, anew each time, and keeps them out of whatever is said about it. */

@@ -14,11 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Email;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Email;
 import org.bolabaden.outrider.report.notify.MailText;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HostnameVerification;
 import org.bolabaden.outrider.support.tls.SystemTrustManager;
 
@@ -59,7 +59,7 @@ final class SmtpSender {
 
     private static Future<Outcome> refusal(Throwable failed) {
         return failed instanceof SMTPException
-                ? Future.succeededFuture(Outcome.Failed.refused(HttpCaller.words(failed)))
+                ? Future.succeededFuture(Outcome.Failed.refused(VertxHttpClient.words(failed)))
                 : Future.failedFuture(failed);
     }
 
@@ -91,7 +91,7 @@ final class SmtpSender {
         config.setHostnameVerificationAlgorithm("HTTPS")
                 .setSslEngineOptions(new HostnameVerification(how.server().host()));
         if (how.login().isPresent()) {
-            Login login = how.login().get();
+            LoginCredentials login = how.login().get();
             config.setUsername(login.user().orElseThrow()).setPassword(secrets.secret(login.passwordFile()));
         }
         config.setTrustOptions(SystemTrustManager.options(ca));

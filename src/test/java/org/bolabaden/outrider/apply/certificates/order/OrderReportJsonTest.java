@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +22,7 @@ class OrderReportJsonTest {
                 OrderingFleet.SHOP,
                 OrderException.lost("it was lost")
                         .ofChallenge(
-                                new FailedChallenge(true, true, Optional.of(new SelfTestResult.Digest(-7, 9))), "wait"),
+                                new FailedChallenge(true, true, Optional.of(new Http01SelfTestResult.Digest(-7, 9))), "wait"),
                 fleet.now);
         book.failed(OrderingFleet.SHOP, OrderException.local("it failed", "mend it"), fleet.now);
         book.force(names -> true);

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderKeys;
 import org.bolabaden.outrider.apply.certificates.order.acme.PebbleServer;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
@@ -32,7 +32,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.process.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -144,7 +144,7 @@ class OrderStageTest {
         pebble.start();
         OrderingNode node = withDns("alder").start();
         awaitCertificate(node);
-        KeyedCertificate first = node.held().getFirst();
+        CertificateWithKey first = node.held().getFirst();
         Instant start = Instant.now().plus(Duration.ofDays(2));
         pebble.suggest(first.chain().getFirst(), new RenewalWindow(start, start.plusSeconds(7_200)));
 
@@ -274,7 +274,7 @@ class OrderStageTest {
 
     /** Starts a server that answers every request with a page of its own. */
     private void page(String address, int port) throws IOException, InterruptedException {
-        HttpCaller.await(
+        VertxHttpClient.await(
                 vertx.createHttpServer()
                         .requestHandler(request -> request.response().end("another page"))
                         .listen(port, address)

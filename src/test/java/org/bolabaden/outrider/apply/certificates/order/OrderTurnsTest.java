@@ -198,7 +198,7 @@ class OrderTurnsTest {
         fleet.run(Duration.ofDays(2));
         assertThat(fleet.nodes)
                 .allSatisfy(node -> assertThat(
-                                OrderList.of(node.book, fleet.now).getFirst().failure())
+                                OrderStatusList.of(node.book, fleet.now).getFirst().failure())
                         .isPresent());
 
         authority.down = false;
@@ -207,7 +207,7 @@ class OrderTurnsTest {
         assertThat(authority.issues).hasSize(2);
         assertThat(fleet.nodes)
                 .allSatisfy(node -> assertThat(
-                                OrderList.of(node.book, fleet.now).getFirst().failure())
+                                OrderStatusList.of(node.book, fleet.now).getFirst().failure())
                         .isEmpty());
     }
 
@@ -286,7 +286,7 @@ class OrderTurnsTest {
 
         fleet.run(Duration.ofDays(6));
         assertThat(authority.issues).hasSizeBetween(40, 41);
-        assertThat(OrderList.of(fleet.nodes.getFirst().book, fleet.now))
+        assertThat(OrderStatusList.of(fleet.nodes.getFirst().book, fleet.now))
                 .anyMatch(order -> order.state().contains("40 new certificates in a week"));
 
         fleet.run(Duration.ofDays(2));
@@ -316,7 +316,7 @@ class OrderTurnsTest {
         fleet.run(Duration.ofMinutes(10));
 
         assertThat(fleet.up())
-                .allSatisfy(node -> assertThat(OrderList.of(node.book, fleet.now))
+                .allSatisfy(node -> assertThat(OrderStatusList.of(node.book, fleet.now))
                         .hasSize(103)
                         .filteredOn(order -> !node.held.containsKey(order.names()))
                         .isNotEmpty()

@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -58,8 +58,8 @@ public final class OrderingFleet {
         Instant end = now.plus(time);
         while (now.isBefore(end)) {
             step();
-            Instant next = up().stream().map(node -> node.next(now)).reduce(end, Times::least);
-            now = Times.greatest(next, now.plusSeconds(1));
+            Instant next = up().stream().map(node -> node.next(now)).reduce(end, TimeComparisons::least);
+            now = TimeComparisons.greatest(next, now.plusSeconds(1));
             watcher.run();
         }
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateStage;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.AuthorityClock;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
@@ -30,7 +30,7 @@ import org.bolabaden.outrider.fleet.certificates.CertificateReport;
 import org.bolabaden.outrider.fleet.certificates.PeerCertificates;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.Event;
 
@@ -111,7 +111,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
                 clock);
         orders = new OrderStage(
                 held,
-                AccountProofsTest.under("the token"),
+                AcmeAccountAuthenticatorTest.under("the token"),
                 () -> PlannedRouting.NONE,
                 () -> traefik,
                 StartedFiles.WRITER,
@@ -128,7 +128,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
     }
 
     private ChallengeClients challengeTypes() {
-        HttpCaller web = new HttpCaller(vertx, Duration.ofSeconds(5), 4_096);
+        VertxHttpClient web = new VertxHttpClient(vertx, Duration.ofSeconds(5), 4_096);
 
         return new ChallengeClients(
                 new TokenFetcher(web, host -> dns.of(host), httpPort, patience),
@@ -165,7 +165,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
                 .orElseThrow(() -> new IOException("it is gone"));
     }
 
-    List<KeyedCertificate> held() {
+    List<CertificateWithKey> held() {
         return certificates.held();
     }
 

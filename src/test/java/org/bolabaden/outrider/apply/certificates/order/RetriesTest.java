@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.CertificateOrderer;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -33,7 +33,7 @@ class RetriesTest {
     }
 
     private void nodesSee(List<InetAddress> addresses, TokenFetcher.Miss... misses) {
-        fleet.nodes.forEach(node -> node.selfTest = host -> new SelfTestResult(host, addresses, List.of(misses)));
+        fleet.nodes.forEach(node -> node.selfTest = host -> new Http01SelfTestResult(host, addresses, List.of(misses)));
     }
 
     private void refuse(String problem) {
@@ -42,7 +42,7 @@ class RetriesTest {
     }
 
     private CertificateOrderer.Failure shownBy(SimulatedOrderer node) {
-        return OrderList.of(node.book, fleet.now).getFirst().failure().orElseThrow();
+        return OrderStatusList.of(node.book, fleet.now).getFirst().failure().orElseThrow();
     }
 
     @Test
@@ -114,7 +114,7 @@ class RetriesTest {
         refuse("unauthorized");
         fleet.nodes.forEach(node -> node.selfTest = host -> {
             InetAddress next = InetAddress.ofLiteral("203.0.113." + authority.failedValidations.size() % 250);
-            return new SelfTestResult(host, List.of(next), List.of(new TokenFetcher.Miss(next, 403, false)));
+            return new Http01SelfTestResult(host, List.of(next), List.of(new TokenFetcher.Miss(next, 403, false)));
         });
 
         fleet.run(Duration.ofDays(3));
@@ -161,7 +161,7 @@ class RetriesTest {
         other.see(List.of(), List.of(), List.of(fleet.nodes.getLast().book.report()), fleet.now);
 
         assertThat(shownBy(other).reason()).isEqualTo("the validation failed");
-        assertThat(OrderList.of(other.book, fleet.now).getFirst().state())
+        assertThat(OrderStatusList.of(other.book, fleet.now).getFirst().state())
                 .startsWith("node2 requests it, but the fleet waits");
     }
 }

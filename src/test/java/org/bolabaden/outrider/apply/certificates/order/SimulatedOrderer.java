@@ -13,8 +13,8 @@ import org.bolabaden.outrider.apply.certificates.CertificateRanking;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.RenewalWindow;
-import org.bolabaden.outrider.apply.certificates.order.acme.SelfTestResult;
-import org.bolabaden.outrider.apply.certificates.order.acme.Times;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -35,8 +35,8 @@ final class SimulatedOrderer {
     Optional<Instant> upSince = Optional.empty();
     OrderPlanner book;
     /** What its self-test of a name sees. */
-    Function<String, SelfTestResult> selfTest =
-            host -> new SelfTestResult(host, List.of(InetAddress.getLoopbackAddress()), List.of());
+    Function<String, Http01SelfTestResult> selfTest =
+            host -> new Http01SelfTestResult(host, List.of(InetAddress.getLoopbackAddress()), List.of());
 
     private final LetsEncryptModel authority;
     private final Map<String, RenewalWindow> windows = new HashMap<>();
@@ -113,7 +113,7 @@ final class SimulatedOrderer {
 
     void order(CertificateDomains names, Instant now) {
         Optional<CertificateFacts> before = Optional.ofNullable(held.get(names));
-        SelfTestResult test = selfTest.apply(names.names().getFirst());
+        Http01SelfTestResult test = selfTest.apply(names.names().getFirst());
         if (!book.tested(names, test.digest(), time(now))) {
             return;
         }
@@ -142,6 +142,6 @@ final class SimulatedOrderer {
     Instant next(Instant now) {
         return book.work(time(now)).values().stream()
                 .map(at -> now.plus(Duration.between(time(now), at)))
-                .reduce(nextQuestion, Times::least);
+                .reduce(nextQuestion, TimeComparisons::least);
     }
 }

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.apply.dns.RecordKey;
 import org.bolabaden.outrider.apply.dns.ZoneRecord;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.Cloudflare;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.RecordType;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class CloudflareZoneTest {
         return new CloudflareZone(
                 settings,
                 environment,
-                new HttpCaller(vertx, Duration.ofSeconds(2), 1_000_000),
+                new VertxHttpClient(vertx, Duration.ofSeconds(2), 1_000_000),
                 new RequestBudget(1_000, Duration.ofMinutes(5)));
     }
 

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.fuzz.Hostile;
 import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /** What the keepers of a zone answer, what stands in it, and the files with our keys. */
 public final class HostileProviders {
@@ -61,10 +61,10 @@ public final class HostileProviders {
         int status =
                 input.length == 0 ? 200 : List.of(200, 200, 404, 429, 500, 403).get(input.length % 6);
         String body = new String(input, StandardCharsets.UTF_8);
-        JsonNode answer = CloudflareAnswers.judge(new HttpCaller.Answer(status, Optional.of(body), body), SECRETS);
+        JsonNode answer = CloudflareResponseParser.judge(new VertxHttpClient.Answer(status, Optional.of(body), body), SECRETS);
         List<String> told = new ArrayList<>();
         for (JsonNode one : answer.path("result")) {
-            CloudflareAnswers.record(one).map(ZoneRecord::toString).ifPresent(told::add);
+            CloudflareResponseParser.record(one).map(ZoneRecord::toString).ifPresent(told::add);
         }
         return Reading.taken().telling(told.subList(0, Math.min(told.size(), 100)));
     }

@@ -24,7 +24,7 @@ import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.config.registry.checks.StatusRanges;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.health.probe.Keytool;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +40,7 @@ class ProviderCallsTest {
     Path directory;
 
     private final Vertx vertx = Vertx.vertx();
-    private final HttpCaller web = DnsRecordsStage.caller(vertx);
+    private final VertxHttpClient web = DnsRecordsStage.caller(vertx);
     private final List<String> hosts = new CopyOnWriteArrayList<>();
     private HttpsServer server;
     private URI url;
@@ -96,7 +96,7 @@ class ProviderCallsTest {
 
     @Test
     void aProviderIsNotSpokenToWhoseCertificateNobodyTrusts() {
-        assertThat(catchThrowableOfType(IOException.class, () -> web.call(HttpCaller.request(HttpMethod.GET, url), "")))
+        assertThat(catchThrowableOfType(IOException.class, () -> web.call(VertxHttpClient.request(HttpMethod.GET, url), "")))
                 .isNotNull();
         assertThat(hosts).isEmpty();
     }

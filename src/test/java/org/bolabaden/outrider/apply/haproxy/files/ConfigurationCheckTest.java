@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.apply.render.check.Candidate;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +83,7 @@ class ConfigurationCheckTest {
     @Test
     void aMissingProgramIsOneLineThatNamesTheRemedy() {
         ConfigurationCheck check = new ConfigurationCheck(
-                new Commands(), Duration.ofSeconds(5), Optional.of(directory.resolve("haproxy")));
+                new ProcessRunner(), Duration.ofSeconds(5), Optional.of(directory.resolve("haproxy")));
 
         assertThat(check.problems(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
                 .singleElement()
@@ -96,7 +96,7 @@ class ConfigurationCheckTest {
     void aProgramThatHangsIsKilledInTime() throws Exception {
         Path program = Files.writeString(directory.resolve("haproxy"), "#!/bin/sh\nsleep 60\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-        ConfigurationCheck check = new ConfigurationCheck(new Commands(), Duration.ofMillis(200), Optional.of(program));
+        ConfigurationCheck check = new ConfigurationCheck(new ProcessRunner(), Duration.ofMillis(200), Optional.of(program));
 
         assertThat(check.problems(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
                 .singleElement()
@@ -105,6 +105,6 @@ class ConfigurationCheckTest {
     }
 
     private static ConfigurationCheck check(HaproxyVersion version) {
-        return new ConfigurationCheck(new Commands(), Duration.ofSeconds(20), Optional.of(version.program()));
+        return new ConfigurationCheck(new ProcessRunner(), Duration.ofSeconds(20), Optional.of(version.program()));
     }
 }

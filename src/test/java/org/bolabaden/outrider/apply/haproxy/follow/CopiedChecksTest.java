@@ -80,16 +80,16 @@ class CopiedChecksTest {
                 .start());
     }
 
-    private HaproxySource follow() throws ConfigurationException {
+    private HaproxyBackendDiscovery follow() throws ConfigurationException {
         ConfigurationDirectory files =
                 new ConfigurationFiles(directory, Map.of("OUTRIDER_HAPROXY_FOLLOW", haproxy.socket())).read();
         Configuration written = new Configuration(files.settings(), files.registry(files.settings()), Instant.EPOCH);
-        HaproxySource source = new HaproxySource(() -> written);
+        HaproxyBackendDiscovery source = new HaproxyBackendDiscovery(() -> written);
         source.take(haproxy.read());
         return source;
     }
 
-    private static Backend server(HaproxySource source, String backend) {
+    private static Backend server(HaproxyBackendDiscovery source, String backend) {
         return source.running()
                 .registry()
                 .service(new ServiceName(backend))
@@ -113,7 +113,7 @@ class CopiedChecksTest {
     @CsvSource({"V2_6, 2.6", "V3_2, 3.2", "V3_4, 3.4"})
     void anHttpCheckIsCopiedExactlyOrNotAtAll(HaproxyVersion version, String number) throws Exception {
         List<Compared> all = startAllForms(version, number);
-        HaproxySource source = follow();
+        HaproxyBackendDiscovery source = follow();
         assertThat(all)
                 .filteredOn(one -> server(source, one.backend).check() instanceof Check.Tcp == one.form.copied())
                 .as("the forms that are wrongly copied or left out")
@@ -188,7 +188,7 @@ class CopiedChecksTest {
         start(
                 HaproxyVersion.V2_6,
                 backend.formatted("primary", primary.port()) + backend.formatted("replica", replica.port()));
-        HaproxySource source = follow();
+        HaproxyBackendDiscovery source = follow();
 
         Map.of("primary", true, "replica", replicaPasses).forEach((name, passes) -> {
             eventually(() -> assertThat(result(haproxy.read(), name)).matches(passes ? "L7OK" : "L7(TOUT|RSP)"));
@@ -230,7 +230,7 @@ class CopiedChecksTest {
         eventually(() -> assertThat(haproxy.read().worker().uptimeSeconds()).isGreaterThan(1));
         haproxy.configure(file.replace("/old", "/new"));
 
-        HaproxySource source = follow();
+        HaproxyBackendDiscovery source = follow();
         assertThat(server(source, "app").check()).isInstanceOf(Check.Tcp.class);
         assertThat(source.causes(Instant.EPOCH).toString()).contains("has changed since HAProxy loaded it");
 

@@ -42,14 +42,14 @@ class FollowedServicesTest {
         return source(sections).running().registry();
     }
 
-    private HaproxySource source(String sections) throws ConfigurationException {
+    private HaproxyBackendDiscovery source(String sections) throws ConfigurationException {
         try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)
                 .section("frontend in\n bind " + directory.resolve("in.sock") + "\n" + sections, List.of())
                 .start()) {
             ConfigurationDirectory files = files(haproxy.socket()).read();
             Configuration written =
                     new Configuration(files.settings(), files.registry(files.settings()), Instant.EPOCH);
-            HaproxySource source = new HaproxySource(() -> written);
+            HaproxyBackendDiscovery source = new HaproxyBackendDiscovery(() -> written);
             source.take(haproxy.read());
             return source;
         }

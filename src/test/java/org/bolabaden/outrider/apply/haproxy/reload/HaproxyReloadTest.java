@@ -26,7 +26,7 @@ import org.bolabaden.outrider.apply.render.Reload.Outcome;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class HaproxyReloadTest {
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
     private final List<Outcome> told = new CopyOnWriteArrayList<>();
-    private final Commands commands = new Commands();
+    private final ProcessRunner commands = new ProcessRunner();
     private HaproxyProcess haproxy;
     private DrivenHaproxy driven;
 

@@ -30,8 +30,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.TestBackends;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerHandling;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
@@ -137,7 +137,7 @@ class LastServerGuardPropertyTest {
                 ready ? wish.role() : Role.ACTIVE,
                 Optional.empty(),
                 "a test says so",
-                new ServerHandling(Order.APPLY, !ready && !wish.proven(), false, false));
+                new ServerApplyOptions(Order.APPLY, !ready && !wish.proven(), false, false));
     }
 
     @Provide

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.apply.haproxy.socket.WorkerInfo;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
-import org.bolabaden.outrider.plan.ServerHandling;
-import org.bolabaden.outrider.plan.ServerHandling.Order;
+import org.bolabaden.outrider.plan.ServerApplyOptions;
+import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class ServerDiffTest {
                 new Weight(100),
                 false,
                 false,
-                ServerHandling.of(asIfUp ? Order.SERVE_AS_IF_UP : Order.APPLY));
+                ServerApplyOptions.of(asIfUp ? Order.SERVE_AS_IF_UP : Order.APPLY));
     }
 
     private static DesiredState.Server server(ServerRef ref, Admin admin, int weight) {

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 
 /** All that talks to one HAProxy, the product's own, in a time and over sockets that are simulated. */
 public final class SimulatedDriver {
@@ -61,7 +61,7 @@ public final class SimulatedDriver {
     public SimulatedDriver(
             Surroundings around,
             RuntimeApplier.FirstMeeting meeting,
-            Commands commands,
+            ProcessRunner commands,
             boolean proves,
             Consumer<Reload.Outcome> reloaded) {
         Ticker ticks = new Ticker() {

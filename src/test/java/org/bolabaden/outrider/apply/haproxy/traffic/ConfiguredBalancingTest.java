@@ -10,7 +10,7 @@ import org.bolabaden.outrider.apply.haproxy.Plans;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.DrivenHaproxy;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
-import org.bolabaden.outrider.health.weights.Balancing;
+import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
 import org.bolabaden.outrider.plan.Plan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ConfiguredBalancingTest {
     @Test
     void aCanaryIsKnownByTheFilesWeightAlthoughTheRegistryHasNone() {
-        Balancing balancing = with("balance roundrobin");
+        PoolBalancingConfig balancing = with("balance roundrobin");
 
         assertThat(balancing.weights().values()).containsExactlyInAnyOrder(95, 5);
         assertThat(balancing.dedicated()).isEmpty();
@@ -43,7 +43,7 @@ class ConfiguredBalancingTest {
         assertThat(with("balance source").fixed()).isTrue();
     }
 
-    private static Balancing with(String line) {
+    private static PoolBalancingConfig with(String line) {
         Plan plan =
                 Plans.service("web").ready("127.0.0.1", 1).ready("127.0.0.1", 2).plan(1);
         try (HaproxyProcess haproxy = HaproxyProcess.of(HaproxyVersion.V2_6)

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
@@ -25,9 +25,9 @@ class OtherTlsOptionsTest {
     private static final Plan REFUSING = new Plan(
             1,
             Map.of(),
-            new Forwarding(
+            new NodeForwardingConfig(
                     Optional.empty(),
-                    List.of(new Forwarding.Closed(
+                    List.of(new NodeForwardingConfig.Closed(
                             new ClaimedHost("shop.example.org"),
                             SHOP,
                             EdgeScheme.HTTPS,
@@ -70,11 +70,11 @@ class OtherTlsOptionsTest {
                 List.of(),
                 Set.of(),
                 Map.of(),
-                new RuleForms(List.of(secure), TraefikVersion.parse(release)));
+                new RuleFormSelector(List.of(secure), TraefikVersion.parse(release)));
     }
 
     private static HopModel.Refusal refusal(String release) {
-        return HopModels.of(REFUSING, INHERITING, traefik(release, "default"))
+        return HopModelFactory.of(REFUSING, INHERITING, traefik(release, "default"))
                 .closed()
                 .getFirst();
     }

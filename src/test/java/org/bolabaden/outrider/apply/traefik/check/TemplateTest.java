@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.render.check.Candidate;
 import org.bolabaden.outrider.apply.traefik.Renderings;
 import org.bolabaden.outrider.apply.traefik.Renderings.ServiceBuilder;
-import org.bolabaden.outrider.apply.traefik.check.Value.Table;
+import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
 import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.UpstreamTls;
@@ -233,7 +233,7 @@ class TemplateTest {
                 .flatMap(all -> all.table("app.example.org:tls"))
                 .orElseThrow();
         assertThat(transport.list("rootCAs"))
-                .extracting(ca -> ((Value.Scalar) ca).text())
+                .extracting(ca -> ((YamlValue.Scalar) ca).text())
                 .containsExactly("/etc/it's \"{{ca}}\".pem");
         assertThat(text(transport, "serverName")).isEqualTo("inside.example.org");
         assertThat(http.table("routers").orElseThrow().entries().keySet())

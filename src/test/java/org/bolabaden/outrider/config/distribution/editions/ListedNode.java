@@ -26,7 +26,7 @@ import org.bolabaden.outrider.config.registry.running.SuspiciousChange;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.Admission;
+import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.bolabaden.outrider.fleet.peers.Membership;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
@@ -151,10 +151,10 @@ final class ListedNode implements ReplicationPeers {
 
     private void poll(NodeName peer, URI url) {
         Optional<ListedNode> asked = fleet.reached(this, url.getHost());
-        Admission admission = asked.map(this::admissionAt).orElse(Admission.UNLISTED);
+        PeerAdmission admission = asked.map(this::admissionAt).orElse(PeerAdmission.UNLISTED);
         if (asked.isEmpty() || !asked.get().name.couldBe(peer)) {
             peers = peers.failed(peer, "no answer", fleet.now());
-        } else if (admission == Admission.REMOVED) {
+        } else if (admission == PeerAdmission.REMOVED) {
             membership.toldRemoved(peer);
             peers = peers.failed(peer, admission.refusal(), fleet.now());
         } else {
@@ -164,10 +164,10 @@ final class ListedNode implements ReplicationPeers {
         }
     }
 
-    private Admission admissionAt(ListedNode asked) {
-        Admission admission = asked.membership.admit(CallingPeerInfo.read(
+    private PeerAdmission admissionAt(ListedNode asked) {
+        PeerAdmission admission = asked.membership.admit(CallingPeerInfo.read(
                 earlier ? null : membership.header(editions.edition(), true), callsFrom.orElse(address)));
-        return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? Admission.LISTED : admission;
+        return asked.earlier || fleet.has(Planted.EVERY_CALLER_IS_ADMITTED) ? PeerAdmission.LISTED : admission;
     }
 
     private NodeReport report() {
@@ -210,8 +210,8 @@ final class ListedNode implements ReplicationPeers {
         ListedNode asked = fleet.reached(
                         this, call == null ? peers.of(peer).orElseThrow().url().getHost() : call.source())
                 .orElseThrow(() -> new IOException("no answer"));
-        Admission admission = admissionAt(asked);
-        if (admission != Admission.LISTED) {
+        PeerAdmission admission = admissionAt(asked);
+        if (admission != PeerAdmission.LISTED) {
             throw new IOException(admission.refusal());
         }
         fleet.fetched(this, asked);

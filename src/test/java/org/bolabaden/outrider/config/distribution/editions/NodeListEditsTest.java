@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.distribution.editions.ListedFleet.Planted;
 import org.bolabaden.outrider.config.registry.edit.NodeReferences;
 import org.bolabaden.outrider.config.registry.edit.RegistryEdit;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.peers.Admission;
+import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.CallingPeerInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,11 +182,11 @@ class NodeListEditsTest {
         erase(1, 3);
 
         assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read(null, "10.8.0.3")))
-                .isEqualTo(Admission.REMOVED);
+                .isEqualTo(PeerAdmission.REMOVED);
         assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read(null, "192.0.2.1")))
-                .isEqualTo(Admission.LISTED);
+                .isEqualTo(PeerAdmission.LISTED);
         assertThat(fleet.node(2).membership().admit(CallingPeerInfo.read("node9 9180 - serving", "10.8.0.9")))
-                .isEqualTo(Admission.UNLISTED);
+                .isEqualTo(PeerAdmission.UNLISTED);
     }
 
     @Test
@@ -197,9 +197,9 @@ class NodeListEditsTest {
         save(2, fleet.whole.replace("0.2}", "0.22}"));
 
         assertThat(fleet.node(1).membership().admit(CallingPeerInfo.read("node2 9180 - serving", "10.8.0.2")))
-                .isEqualTo(Admission.REMOVED);
+                .isEqualTo(PeerAdmission.REMOVED);
         assertThat(fleet.node(1).membership().admit(CallingPeerInfo.read("node2 9180 - serving", "10.8.0.22")))
-                .isEqualTo(Admission.LISTED);
+                .isEqualTo(PeerAdmission.LISTED);
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,8 +66,8 @@ class PrimaryLoadTest {
                 .orElseThrow();
     }
 
-    private Login login(String user, String file) {
-        return new Login(Optional.ofNullable(user), directory.resolve(file));
+    private LoginCredentials login(String user, String file) {
+        return new LoginCredentials(Optional.ofNullable(user), directory.resolve(file));
     }
 
     @Test

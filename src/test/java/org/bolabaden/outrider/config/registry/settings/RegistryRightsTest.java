@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.services.RegistrySchema;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.config.registry.yaml.EitherSchema;
@@ -206,7 +206,7 @@ class RegistryRightsTest {
 
     private static void look(String path, Schema<?> form, Set<String> open) {
         switch (form) {
-            case LimitedSchema<?> asks -> {}
+            case RightsRestrictedSchema<?> asks -> {}
             case LocatedSchema<?, ?> located -> look(path, located.form(), open);
             case ListSchema<?> list when list.expected().startsWith("a list of words") -> open.add(path);
             case ListSchema<?> list -> look(path, list.item(), open);

@@ -27,7 +27,7 @@ import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Test;
@@ -150,7 +150,7 @@ class HopChoicesQuestionsTest {
     void haproxysPlainHopIsTriedOnlyWithHostsThatAreServedWithoutTls() {
         Map<EdgeScheme, TraefikEdgeSettings.OfEntryPoint> entryPoints = Map.of(EdgeScheme.HTTP, entryPoint(NODES));
         OfferedRoute blog = route("blog.example.org")
-                .with(EdgeScheme.HTTP, new OfferedVariant(9, 9, "", HeaderHopRequirements.NONE));
+                .with(EdgeScheme.HTTP, new OfferedSchemeRouter(9, 9, "", HeaderHopRequirements.NONE));
         fleet.has(
                 2,
                 new TraefikEdgeSettings(true, true, true, List.of(), List.of(), entryPoints, NodeLinkReport.WHOLE),

@@ -28,7 +28,7 @@ class HopChoicesTrustTest {
     }
 
     private Optional<String> refusal() {
-        return new HopObstacles(fleet.choices()).whyNotByHeaders(https(3), LOGIN);
+        return new HopUnavailableReasons(fleet.choices()).whyNotByHeaders(https(3), LOGIN);
     }
 
     @ParameterizedTest

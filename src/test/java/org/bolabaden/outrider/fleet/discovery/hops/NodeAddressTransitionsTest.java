@@ -59,7 +59,7 @@ class NodeAddressTransitionsTest {
         Configuration files = new Configuration(read.settings(), read.registry(read.settings()), now);
         moves = moves.after(files, said, hops, now);
         Map<NodeName, String> serving = new TreeMap<>();
-        HopChoices.of(files.settings(), files.registry(), moves.offers(), moves.hops())
+        HopSelector.of(files.settings(), files.registry(), moves.offers(), moves.hops())
                 .offers()
                 .forEach((node, word) -> word.routes()
                         .forEach(route -> serving.put(node, word.edge().getHost())));

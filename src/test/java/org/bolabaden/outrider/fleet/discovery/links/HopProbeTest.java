@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
 import org.bolabaden.outrider.fleet.traefik.RouterFile;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class HopProbeTest {
     }
 
     private static Optional<HopProbeResult> test(int port) {
-        return new HopProbe(new Endpoint("127.0.0.1", port), new EdgeBudget(System::nanoTime)).ofEntryPoint(true);
+        return new HopProbe(new Endpoint("127.0.0.1", port), new EdgeProbeBudget(System::nanoTime)).ofEntryPoint(true);
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.fleet.discovery.offers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements.Level;
 import org.junit.jupiter.api.Test;
 
@@ -45,9 +45,9 @@ class HeaderHopRequirementsTest {
     @Test
     void theFirstNodeAppliesAListUnlessTheOwnerMustSeeTheAddressItself() {
         assertThat(HeaderHopRequirements.NONE.allowing(RANGES).terms())
-                .isEqualTo(new ClientAddressNeeds(RANGES, false, false));
-        assertThat(LOGIN.allowing(RANGES).terms()).isEqualTo(new ClientAddressNeeds(RANGES, false, true));
-        assertThat(LIST.allowing(RANGES).terms()).isEqualTo(new ClientAddressNeeds(List.of(), true, false));
+                .isEqualTo(new ClientIpRequirements(RANGES, false, false));
+        assertThat(LOGIN.allowing(RANGES).terms()).isEqualTo(new ClientIpRequirements(RANGES, false, true));
+        assertThat(LIST.allowing(RANGES).terms()).isEqualTo(new ClientIpRequirements(List.of(), true, false));
     }
 
     @Test

@@ -31,7 +31,7 @@ class OfferValidatorTest {
     void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
         assertThat(OfferValidator.canBe(label(name, WHOLE, 10))).isFalse();
         assertThat(OfferValidator.canBe(
-                        PAGES.with(EdgeScheme.HTTPS, new OfferedVariant(10, 10, name, HeaderHopRequirements.NONE))))
+                        PAGES.with(EdgeScheme.HTTPS, new OfferedSchemeRouter(10, 10, name, HeaderHopRequirements.NONE))))
                 .isFalse();
     }
 

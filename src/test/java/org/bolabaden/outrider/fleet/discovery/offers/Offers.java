@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoute;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.docker.PublishedService;
-import org.bolabaden.outrider.fleet.gone.GoneLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
@@ -54,10 +54,10 @@ public final class Offers {
                 new ClaimedHost(host),
                 !rule.contains("Path"),
                 Optional.of("/"),
-                RouteGuard.NONE,
+                GuardMiddlewareKind.NONE,
                 false,
                 false,
-                Map.of(EdgeScheme.HTTPS, new OfferedVariant(priority, priority, "", HeaderHopRequirements.NONE)),
+                Map.of(EdgeScheme.HTTPS, new OfferedSchemeRouter(priority, priority, "", HeaderHopRequirements.NONE)),
                 since,
                 Optional.empty());
     }
@@ -68,7 +68,7 @@ public final class Offers {
 
     /** Returns the route as one whose copies serve one at a time. */
     public static OfferedRoute inTurn(OfferedRoute route, Instant since) {
-        return route.with(Copies.ONE_AT_A_TIME).since(since);
+        return route.with(ReplicaMode.ONE_AT_A_TIME).since(since);
     }
 
     public static int priority(OfferedRoute route) {
@@ -85,12 +85,12 @@ public final class Offers {
     }
 
     public static OfferedRoute needing(OfferedRoute route, HeaderHopRequirements needs) {
-        return route.with(EdgeScheme.HTTPS, new OfferedVariant(priority(route), priority(route), "", needs));
+        return route.with(EdgeScheme.HTTPS, new OfferedSchemeRouter(priority(route), priority(route), "", needs));
     }
 
     /** Returns the route with another priority. */
     public static OfferedRoute ranking(OfferedRoute route, int priority) {
-        return route.with(EdgeScheme.HTTPS, new OfferedVariant(priority, priority, "", needs(route)));
+        return route.with(EdgeScheme.HTTPS, new OfferedSchemeRouter(priority, priority, "", needs(route)));
     }
 
     /** Returns the offers with a router that the node does not share. */
@@ -168,11 +168,11 @@ public final class Offers {
             DeadAndRenamedNodes nodes,
             Instant now) {
         FleetClaims claims = FleetClaims.of(offers, containers);
-        return HostOwners.of(files, offers, claims, nodes, GoneLedger.EMPTY, ElectionOutcome.NONE, now);
+        return HostOwners.of(files, offers, claims, nodes, GoneNameLedger.EMPTY, ElectionOutcome.NONE, now);
     }
 
     /** Returns the hop choices as node1 sees them. */
-    public static HopChoices choices(NodeOffers own, NodeOffers other, KnownHops known) {
-        return new HopChoices(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
+    public static HopSelector choices(NodeOffers own, NodeOffers other, KnownHops known) {
+        return new HopSelector(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
     }
 }

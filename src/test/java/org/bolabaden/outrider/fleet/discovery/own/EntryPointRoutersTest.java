@@ -6,7 +6,7 @@ import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ class EntryPointRoutersTest {
 
     private final JudgedTraefik traefik = JudgedTraefik.usual();
 
-    private OfferedVariant variant() {
+    private OfferedSchemeRouter variant() {
         return traefik.app().variant(EdgeScheme.HTTPS).orElseThrow();
     }
 

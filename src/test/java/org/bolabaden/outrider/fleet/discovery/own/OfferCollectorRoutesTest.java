@@ -6,7 +6,7 @@ import static org.bolabaden.outrider.fleet.discovery.own.JudgedTraefik.HOST;
 
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
-import org.bolabaden.outrider.fleet.discovery.offers.OfferedVariant;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedSchemeRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ class OfferCollectorRoutesTest {
                 .secure("app", HOST, "service: app, priority: 21")
                 .router(name, HOST, "service: app, entryPoints: [web], middlewares: [nodes], priority: " + priority);
 
-        OfferedVariant plain = traefik.app().variant(EdgeScheme.HTTP).orElseThrow();
+        OfferedSchemeRouter plain = traefik.app().variant(EdgeScheme.HTTP).orElseThrow();
 
         assertThat(plain.priority()).isEqualTo(priority);
         assertThat(plain.needs().terms().matter()).isTrue();

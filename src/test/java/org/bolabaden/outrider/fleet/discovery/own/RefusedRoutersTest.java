@@ -9,13 +9,13 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.traefik.model.Configs;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
-import org.bolabaden.outrider.support.cause.NameFault;
+import org.bolabaden.outrider.support.cause.HostNameFault;
 import org.junit.jupiter.api.Test;
 
 /** The errors are those that Traefik 3.6 gives. */
 class RefusedRoutersTest {
 
-    private static List<NameFault> faults(String routers) {
+    private static List<HostNameFault> faults(String routers) {
         TraefikConfig traefik = Configs.api(
                 "[{name: web, address: ':80'}, {name: websecure, address: ':443'}]",
                 routers,
@@ -28,18 +28,18 @@ class RefusedRoutersTest {
                 .all();
     }
 
-    private static List<NameFault> refused(String keys, String error) {
+    private static List<HostNameFault> refused(String keys, String error) {
         return faults("- {name: shop@docker, service: app, status: disabled, error: ['" + error + "'], " + keys + "}");
     }
 
     @Test
     void aRouterThatKeepsOneGoodEntryPointIsToldAndIsNoOutage() {
-        List<NameFault> found = faults("""
+        List<HostNameFault> found = faults("""
                 - {name: shop@docker, rule: 'Host(`shop.example.org`)', entryPoints: [web, https], service: app, status: warning,
                    error: ['entryPoint "https" doesn''t exist']}
                 """);
 
-        assertThat(found).singleElement().extracting(NameFault::fault).satisfies(fault -> {
+        assertThat(found).singleElement().extracting(HostNameFault::fault).satisfies(fault -> {
             assertThat(fault.outage()).isFalse();
             assertThat(fault.next()).endsWith("Set the label 'traefik.http.routers.shop.entrypoints=web,websecure'.");
         });
@@ -47,11 +47,11 @@ class RefusedRoutersTest {
 
     @Test
     void eachHostOfARuleThatCannotBeParsedIsDown() {
-        List<NameFault> found = refused(
+        List<HostNameFault> found = refused(
                 "rule: 'Host(`shop.example.org`,`www.example.org`)'",
                 "error while adding rule Host: unexpected number of parameters; got 2, expected one of [1]");
 
-        assertThat(found).extracting(NameFault::host).containsExactly("shop.example.org", "www.example.org");
+        assertThat(found).extracting(HostNameFault::host).containsExactly("shop.example.org", "www.example.org");
         assertThat(found).allMatch(name -> name.fault().outage());
         assertThat(found.getFirst().fault().next())
                 .contains("rule=Host(`shop.example.org`) || Host(`www.example.org`)'");

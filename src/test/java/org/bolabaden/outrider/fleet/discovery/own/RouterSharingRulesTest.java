@@ -16,7 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.bolabaden.outrider.config.registry.DiscoveryRules;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
@@ -90,7 +90,7 @@ class RouterSharingRulesTest {
         "bouncer@docker login@docker, LOGIN",
         "squeeze@docker, NONE"
     })
-    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, RouteGuard guard) {
+    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, GuardMiddlewareKind guard) {
         OfferedRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
                 .offered()
                 .getFirst();
@@ -99,7 +99,7 @@ class RouterSharingRulesTest {
         RouteJson.write(route, told);
 
         assertThat(RouteJson.read(told).map(OfferedRoute::guard)).contains(guard);
-        assertThat(told.path("login").asBoolean()).as("for earlier releases").isEqualTo(guard != RouteGuard.NONE);
+        assertThat(told.path("login").asBoolean()).as("for earlier releases").isEqualTo(guard != GuardMiddlewareKind.NONE);
     }
 
     @Test

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
-/** One node of {@link LeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps of their own. */
+/** One node of {@link SniForwardingLeasesTest}, with one name. Its Outrider, its file and its Traefik each move in steps of their own. */
 final class LeasingNode {
     static final SniName NAME = new SniName("store.example.org", SniName.VISITORS);
 
     /** What a node has told the others at some time. */
-    record Report(boolean claims, Leases leases) {}
+    record Report(boolean claims, SniForwardingLeases leases) {}
 
     /** A router file: the nodes that it may lead to, and its mark. */
     record Routers(Set<NodeName> to, long mark) {
@@ -24,14 +24,14 @@ final class LeasingNode {
     }
 
     final NodeName name;
-    final List<Report> reports = new ArrayList<>(List.of(new Report(false, Leases.NONE)));
+    final List<Report> reports = new ArrayList<>(List.of(new Report(false, SniForwardingLeases.NONE)));
     boolean container;
     Routers loaded = Routers.NONE;
 
     private final boolean waitsForLeases;
     private final Map<NodeName, Report> heard = new TreeMap<>();
     private final Deque<Routers> unloaded = new ArrayDeque<>();
-    private Leases leases = Leases.NONE;
+    private SniForwardingLeases leases = SniForwardingLeases.NONE;
     private long seenMark = -1;
     private boolean purging;
 
@@ -48,7 +48,7 @@ final class LeasingNode {
     void decide(Instant now) {
         if (!purging) {
             Set<SniName> claimed = container ? Set.of(NAME) : Set.of();
-            leases = leases.next(new Leases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
+            leases = leases.next(new SniForwardingLeases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
             reports.add(new Report(container, leases));
         }
     }
@@ -78,8 +78,8 @@ final class LeasingNode {
     }
 
     void loseState() {
-        leases = Leases.NONE;
-        heard.replaceAll((_, _) -> new Report(false, Leases.NONE));
+        leases = SniForwardingLeases.NONE;
+        heard.replaceAll((_, _) -> new Report(false, SniForwardingLeases.NONE));
         seenMark = -1;
         unloaded.add(Routers.NONE);
         purging = true;
@@ -91,7 +91,7 @@ final class LeasingNode {
                 .toList();
     }
 
-    private Map<NodeName, Leases> heardLeases() {
+    private Map<NodeName, SniForwardingLeases> heardLeases() {
         return heard.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().leases()));

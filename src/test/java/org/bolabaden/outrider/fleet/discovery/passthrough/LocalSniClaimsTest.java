@@ -9,7 +9,7 @@ import static org.bolabaden.outrider.fleet.discovery.passthrough.NodeTraefik.tra
 
 import java.time.Instant;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class LocalSniClaimsTest {
                         false,
                         Instant.EPOCH,
                         List.of(),
-                        Copies.UNSAID));
+                        ReplicaMode.UNSAID));
         assertThat(names.kept()).isEmpty();
     }
 

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
 import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.EntryPoint;
@@ -46,8 +46,8 @@ final class NodeTraefik {
     /** Hosts below {@code local.example.org} are each node's own, and an entry point must trust 10.8.0.0/24. */
     private record Policy(boolean writesRouters) implements SharingPolicy {
         @Override
-        public Copies copies(String host) {
-            return Copies.UNSAID;
+        public ReplicaMode copies(String host) {
+            return ReplicaMode.UNSAID;
         }
 
         @Override

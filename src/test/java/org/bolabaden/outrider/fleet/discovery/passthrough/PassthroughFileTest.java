@@ -33,6 +33,6 @@ class PassthroughFileTest {
                 """);
 
         assertThat(PassthroughFile.in(scratch).read().leases().granted())
-                .containsExactly(new Lease(new SniName("b.test", 443), new NodeName("alder"), 7, 2));
+                .containsExactly(new SniForwardingLease(new SniName("b.test", 443), new NodeName("alder"), 7, 2));
     }
 }

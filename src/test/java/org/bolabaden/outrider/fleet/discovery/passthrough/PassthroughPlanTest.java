@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -40,8 +40,8 @@ class PassthroughPlanTest {
 
     private static final SharingPolicy POLICY = new SharingPolicy() {
         @Override
-        public Copies copies(String host) {
-            return Copies.UNSAID;
+        public ReplicaMode copies(String host) {
+            return ReplicaMode.UNSAID;
         }
 
         @Override
@@ -89,29 +89,29 @@ class PassthroughPlanTest {
 
     private static ObjectNode json(LocalSniClaims owner) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        PassthroughJson.write(new PassthroughOffers(List.copyOf(owner.claims()), Leases.NONE), json);
+        PassthroughJson.write(new PassthroughOffers(List.copyOf(owner.claims()), SniForwardingLeases.NONE), json);
         return json;
     }
 
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
     private static PassthroughPlan.Outcome outcome(LocalSniClaims local, JsonNode said) {
         List<SniClaim> claims = PassthroughJson.read(said).claims();
-        Leases asked = Leases.NONE.next(plan(local, claims, Leases.NONE).input(0), Instant.EPOCH);
+        SniForwardingLeases asked = SniForwardingLeases.NONE.next(plan(local, claims, SniForwardingLeases.NONE).input(0), Instant.EPOCH);
         Set<SniName> names = claims.stream().map(SniClaim::name).collect(Collectors.toSet());
-        Leases granted =
-                Leases.NONE.next(new Leases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+        SniForwardingLeases granted =
+                SniForwardingLeases.NONE.next(new SniForwardingLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
         return plan.outcome(
                 asked, new PassthroughPortProbes.Results(plan.questions().keySet(), Set.of()), Set.of());
     }
 
-    private static PassthroughPlan plan(LocalSniClaims local, List<SniClaim> claims, Leases leases) {
+    private static PassthroughPlan plan(LocalSniClaims local, List<SniClaim> claims, SniForwardingLeases leases) {
         PassthroughPeers.Peer owner = new PassthroughPeers.Peer(
                 Optional.of(new Endpoint("10.8.0.1", 443)), new PassthroughOffers(claims, leases), Set.of(), "", true);
         return new PassthroughPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassthroughPeers(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), Outages.NONE));
+                new PassthroughPeers(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), PassthroughOutages.NONE));
     }
 
     private static void assertClosed(PassthroughPlan.Outcome outcome, String reason) {
@@ -221,9 +221,9 @@ class PassthroughPlanTest {
 
     @Test
     void leasesAndProofsAreReadBackAsTheyWereStored(@TempDir Path directory) throws IOException {
-        Lease lease = new Lease(new SniName("store.example.org", 443), OWNER, 7, 1);
+        SniForwardingLease lease = new SniForwardingLease(new SniName("store.example.org", 443), OWNER, 7, 1);
         PassthroughFile.Content content = new PassthroughFile.Content(
-                new Leases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
+                new SniForwardingLeases(9, List.of(lease), List.of(lease.atMost(0)), List.of(lease), 8),
                 Set.of(new PassthroughPortProbes.Port(new Endpoint("fd00::1", 8443), 443)));
 
         PassthroughFile.in(directory).write(content);

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
@@ -36,10 +36,10 @@ class RelayRoutingTest {
             false,
             Instant.EPOCH,
             List.of(),
-            Copies.ONE_AT_A_TIME);
-    private static final Relays RELAYS = relays(turnAt(FIRST), true);
+            ReplicaMode.ONE_AT_A_TIME);
+    private static final HaproxyRelays RELAYS = relays(turnAt(FIRST), true);
 
-    private static ElectionOutcome held(PortOrName place, Copies copies, NodeName inTurn) {
+    private static ElectionOutcome held(PortOrName place, ReplicaMode copies, NodeName inTurn) {
         return new ElectionOutcome(Map.of(
                 place,
                 new ElectionOutcome.Holding(
@@ -47,16 +47,16 @@ class RelayRoutingTest {
     }
 
     private static ElectionOutcome turnAt(NodeName node) {
-        return held(PortOrName.passed(HOST, STORE.port()), Copies.ONE_AT_A_TIME, node);
+        return held(PortOrName.passed(HOST, STORE.port()), ReplicaMode.ONE_AT_A_TIME, node);
     }
 
-    private static Relays relays(ElectionOutcome holdings, boolean reached) {
+    private static HaproxyRelays relays(ElectionOutcome holdings, boolean reached) {
         Map<NodeName, PassthroughPeers.Peer> nodes = Stream.of(SELF, FIRST)
                 .collect(Collectors.toMap(
                         node -> node,
                         node -> new PassthroughPeers.Peer(
                                 Optional.of(edgeOf(node)), PassthroughOffers.NONE, Set.of(), "", true)));
-        return Relays.of(holdings, SELF, nodes, 9181, reached);
+        return HaproxyRelays.of(holdings, SELF, nodes, 9181, reached);
     }
 
     private static VisitedNode node(NodeTraefik traefik, NodeName inTurn) {
@@ -83,7 +83,7 @@ class RelayRoutingTest {
         assertThat(node.outcome().routers().tcp())
                 .filteredOn(router -> router.priority() > 10)
                 .singleElement()
-                .satisfies(router -> assertThat(router.rule()).endsWith("!ClientIP(`" + Relay.RETURNED + "`)"));
+                .satisfies(router -> assertThat(router.rule()).endsWith("!ClientIP(`" + HaproxyRelay.RETURNED + "`)"));
 
         assertThat(node.lacksProofOf(SELF).router().owner()).isEmpty();
         assertThat(node.outcome().lasting().get(STORE)).contains("proxyProtocol.trustedIPs");
@@ -113,10 +113,10 @@ class RelayRoutingTest {
     @Test
     void poolsSingleCopiesAndMalformedPlacesGetNoRelay() {
         assertThat(List.of(
-                        held(PortOrName.passed(HOST, 443), Copies.POOL, FIRST),
-                        held(PortOrName.passed(HOST, 443), Copies.SINGLE, FIRST),
-                        held(PortOrName.passed(HOST, 70_000), Copies.ONE_AT_A_TIME, FIRST),
-                        held(PortOrName.passed("two words.example.org", 443), Copies.ONE_AT_A_TIME, FIRST)))
+                        held(PortOrName.passed(HOST, 443), ReplicaMode.POOL, FIRST),
+                        held(PortOrName.passed(HOST, 443), ReplicaMode.SINGLE, FIRST),
+                        held(PortOrName.passed(HOST, 70_000), ReplicaMode.ONE_AT_A_TIME, FIRST),
+                        held(PortOrName.passed("two words.example.org", 443), ReplicaMode.ONE_AT_A_TIME, FIRST)))
                 .allSatisfy(holdings -> assertThat(relays(holdings, true).all()).isEmpty());
     }
 }

@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Standing;
 import org.bolabaden.outrider.fleet.traefik.PassthroughRouters;
@@ -196,7 +196,7 @@ class SniRouterBuilderTest {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                Copies.UNSAID);
+                ReplicaMode.UNSAID);
 
         assertThat(hearing(traefik(), claim).router().rule())
                 .isEqualTo("HostSNI(`store.example.org`) && (ALPN(`imap`))");
@@ -232,7 +232,7 @@ class SniRouterBuilderTest {
     @Test
     void anOwnerShowsTheNameThatItShares() {
         assertThat(new VisitedNode(traefik().tcp("store", "")).shown())
-                .isEqualTo(new PassthroughName(
+                .isEqualTo(new SniRouteStatus(
                         STORE, Kind.TCP, "HostSNI(`store.example.org`)", List.of(SELF), Optional.of(SELF), ""));
     }
 

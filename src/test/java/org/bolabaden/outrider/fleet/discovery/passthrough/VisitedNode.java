@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.links.PassthroughPortProbes;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniClaim.Kind;
@@ -42,8 +42,8 @@ final class VisitedNode {
     private final Set<NodeName> notGranting = new HashSet<>();
     private final Set<PassthroughPortProbes.Port> unproven = new HashSet<>();
     private final Set<PassthroughPortProbes.Port> silent = new HashSet<>();
-    private Leases earlier = Leases.NONE;
-    private Relays relays = Relays.NONE;
+    private SniForwardingLeases earlier = SniForwardingLeases.NONE;
+    private HaproxyRelays relays = HaproxyRelays.NONE;
     private Set<Endpoint> listening = Set.of();
     private ElectionOutcome holdings = ElectionOutcome.NONE;
 
@@ -67,7 +67,7 @@ final class VisitedNode {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                Copies.UNSAID);
+                ReplicaMode.UNSAID);
     }
 
     static SniClaim certificateClaim(Standing standing) {
@@ -82,7 +82,7 @@ final class VisitedNode {
                 false,
                 Instant.EPOCH,
                 List.of(),
-                Copies.UNSAID);
+                ReplicaMode.UNSAID);
     }
 
     static Endpoint edgeOf(NodeName node) {
@@ -127,11 +127,11 @@ final class VisitedNode {
 
     /** Starts with a lease on the store that this node has granted, and whose end it has not heard of. */
     VisitedNode hasGranted(NodeName node, int depth) {
-        earlier = new Leases(5, List.of(), List.of(), List.of(new Lease(STORE, node, 5, depth)), 0);
+        earlier = new SniForwardingLeases(5, List.of(), List.of(), List.of(new SniForwardingLease(STORE, node, 5, depth)), 0);
         return this;
     }
 
-    VisitedNode has(ElectionOutcome held, Relays own, Set<Endpoint> answering) {
+    VisitedNode has(ElectionOutcome held, HaproxyRelays own, Set<Endpoint> answering) {
         holdings = held;
         relays = own;
         listening = answering;
@@ -140,11 +140,11 @@ final class VisitedNode {
 
     /** Returns the plan before any owner has answered. */
     PassthroughPlan plan() {
-        return plan(Leases.NONE);
+        return plan(SniForwardingLeases.NONE);
     }
 
     PassthroughPlan.Outcome outcome() {
-        Leases asked = earlier.next(plan().input(0), Instant.EPOCH);
+        SniForwardingLeases asked = earlier.next(plan().input(0), Instant.EPOCH);
         PassthroughPlan plan = plan(asked);
         Set<PassthroughPortProbes.Port> proven =
                 new HashSet<>(plan.allQuestions().keySet());
@@ -160,13 +160,13 @@ final class VisitedNode {
     }
 
     /** Returns the only name that the operator sees. */
-    PassthroughName shown() {
-        List<PassthroughName> names = outcome().names();
+    SniRouteStatus shown() {
+        List<SniRouteStatus> names = outcome().names();
         assertThat(names).hasSize(1);
         return names.getFirst();
     }
 
-    private PassthroughPlan plan(Leases asked) {
+    private PassthroughPlan plan(SniForwardingLeases asked) {
         Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
         claims.forEach((node, theirs) -> peers.put(node, peer(node, theirs, asked)));
         return new PassthroughPlan(
@@ -178,15 +178,15 @@ final class VisitedNode {
                                 peers,
                                 refused,
                                 List.of("10.8.0.1", "10.8.0.9"),
-                                new Outages(Set.of(), Set.of(), silent, Map.of(), holdings))
+                                new PassthroughOutages(Set.of(), Set.of(), silent, Map.of(), holdings))
                         .with(relays));
     }
 
-    private PassthroughPeers.Peer peer(NodeName node, List<SniClaim> theirs, Leases asked) {
+    private PassthroughPeers.Peer peer(NodeName node, List<SniClaim> theirs, SniForwardingLeases asked) {
         Set<SniName> names = theirs.stream().map(SniClaim::name).collect(Collectors.toSet());
-        Leases leases = notGranting.contains(node)
-                ? Leases.NONE
-                : Leases.NONE.next(new Leases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+        SniForwardingLeases leases = notGranting.contains(node)
+                ? SniForwardingLeases.NONE
+                : SniForwardingLeases.NONE.next(new SniForwardingLeases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         return new PassthroughPeers.Peer(
                 Optional.of(edgeOf(node)),
                 new PassthroughOffers(theirs, leases),

@@ -16,7 +16,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.offers.WildcardRouter;
@@ -45,7 +45,7 @@ class HostPatternExclusionsTest {
                 state.shared().refused());
         String rule = HostPatterns.matcher(PATTERN).text();
         Rule narrowed = Rule.asWritten(exceptions
-                .narrow(new Forwarding.Closed(PATTERN, rule, EdgeScheme.HTTPS, 50))
+                .narrow(new NodeForwardingConfig.Closed(PATTERN, rule, EdgeScheme.HTTPS, 50))
                 .rule());
         assertThat(narrowed.answer("other.example.org", "/")).isEqualTo(Rule.Answer.YES);
         return narrowed.answer(host, path) == Rule.Answer.YES;

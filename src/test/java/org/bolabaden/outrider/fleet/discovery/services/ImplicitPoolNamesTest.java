@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,7 @@ class ImplicitPoolNamesTest {
 
     @Test
     void aPoolThatALabelAsksForIsNoNews() {
-        assertThat(new ImplicitPoolNames(Map.of()).events(beside(LEDGER.with(Copies.POOL))))
+        assertThat(new ImplicitPoolNames(Map.of()).events(beside(LEDGER.with(ReplicaMode.POOL))))
                 .isEmpty();
     }
 }

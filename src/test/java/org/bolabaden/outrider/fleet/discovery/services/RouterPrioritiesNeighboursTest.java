@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
@@ -145,9 +145,9 @@ class RouterPrioritiesNeighboursTest {
 
     @Test
     void aSickCopyIsBypassedEvenIfTheFirstCopyHasAnotherName() {
-        OfferedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(Copies.ONE_AT_A_TIME);
+        OfferedRoute spare = Offers.since(label("spare", WHOLE, 10), NOW).with(ReplicaMode.ONE_AT_A_TIME);
 
-        assertThat(ranking(node1(spare), node2(PAGES.with(Copies.ONE_AT_A_TIME)))
+        assertThat(ranking(node1(spare), node2(PAGES.with(ReplicaMode.ONE_AT_A_TIME)))
                         .above())
                 .hasValue(11);
     }

@@ -14,9 +14,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.config.registry.routes.ClientAddressNeeds;
+import org.bolabaden.outrider.config.registry.routes.ClientIpRequirements;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.RouteVariant;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
@@ -59,9 +59,9 @@ class RouterPrioritiesTest {
         SharedRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
-                .hasValue(new RouteVariant.Guard(
+                .hasValue(new EntryPointForwarding.Guard(
                         Offers.priority(shop.route()) + 1,
-                        new ClientAddressNeeds(List.of("10.8.0.0/24"), false, false),
+                        new ClientIpRequirements(List.of("10.8.0.0/24"), false, false),
                         List.of()));
         assertThat(here(at("10.8.0.1", route(HOST))).guard(shop)).isEmpty();
     }

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
-import org.bolabaden.outrider.fleet.discovery.hops.HopChoices;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
 import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
@@ -184,7 +184,7 @@ public final class SharedServicesFixture {
     }
 
     public static DiscoveredState state(Configuration files, SharedServices.Input known) {
-        HopChoices choices = HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
+        HopSelector choices = HopSelector.of(files.settings(), files.registry(), known.offers(), known.hops());
         return DiscoveredState.of(
                 files, known, choices, shared(files.settings(), files.registry(), known, NOW), Optional.empty(), NOW);
     }
@@ -192,7 +192,7 @@ public final class SharedServicesFixture {
     /** Takes the steps of the routing decision that concern Traefik's labels. */
     public static SharedServices shared(
             NodeSettings settings, Registry files, SharedServices.Input known, Instant now) {
-        HopChoices choices = HopChoices.of(settings, files, known.offers(), known.hops());
+        HopSelector choices = HopSelector.of(settings, files, known.offers(), known.hops());
         HostOwners owners = Offers.owners(files, choices.offers(), Map.of(), known.nodes(), now);
         return SharedServices.of(
                 settings, files, known, choices, SharedRoutes.of(owners.routes(), owners.ownership(), files));

@@ -15,7 +15,7 @@ import static org.bolabaden.outrider.fleet.discovery.services.SharedServicesFixt
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
@@ -43,7 +43,7 @@ class SharedServicesRegistryTest {
         return SharedServicesFixture.state(directory, services, reports).shared();
     }
 
-    private List<Forwarding.Closed> closed(String services, Report... reports) throws ConfigurationException {
+    private List<NodeForwardingConfig.Closed> closed(String services, Report... reports) throws ConfigurationException {
         return shared(services, reports).registry().forwarding().closed();
     }
 
@@ -80,7 +80,7 @@ class SharedServicesRegistryTest {
     @CsvSource({"30, 50", "50, 30"})
     void aPathThatTwoNodesKeepIsRefusedOnceAtTheHigherPriority(int second, int third) throws Exception {
         assertThat(closed("", node1(PAGES), node2().keeping(kept(ADMIN, second)), node3().keeping(kept(ADMIN, third))))
-                .containsExactly(new Forwarding.Closed(new ClaimedHost(SHOP), ADMIN, EdgeScheme.HTTPS, 49));
+                .containsExactly(new NodeForwardingConfig.Closed(new ClaimedHost(SHOP), ADMIN, EdgeScheme.HTTPS, 49));
     }
 
     @Test
@@ -98,7 +98,7 @@ class SharedServicesRegistryTest {
         Report there = node2().keeping(kept(ADMIN, 50), kept(ADMIN, 50, EdgeScheme.HTTP));
 
         assertThat(closed("", node1().withTcpRouter(), there))
-                .extracting(Forwarding.Closed::scheme)
+                .extracting(NodeForwardingConfig.Closed::scheme)
                 .containsExactly(EdgeScheme.HTTP);
     }
 

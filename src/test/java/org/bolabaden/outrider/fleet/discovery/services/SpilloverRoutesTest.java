@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.load.ConfigurationFiles;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.Forwarding;
-import org.bolabaden.outrider.config.registry.routes.RouteGuard;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.fleet.discovery.hops.HopChoicesFleet;
@@ -40,7 +40,7 @@ class SpilloverRoutesTest {
     private boolean provenHere = true;
     private boolean remembers;
 
-    private Forwarding forwarding(OfferedRoute own, OfferedRoute twin) throws ConfigurationException {
+    private NodeForwardingConfig forwarding(OfferedRoute own, OfferedRoute twin) throws ConfigurationException {
         HopChoicesFleet fleet = new HopChoicesFleet();
         fleet.has(1, here, own);
         fleet.has(2, there, twin);
@@ -65,7 +65,7 @@ class SpilloverRoutesTest {
         return !forwarding(own, twin).waysBack().isEmpty();
     }
 
-    private static OfferedRoute with(RouteGuard guard, boolean sticky) {
+    private static OfferedRoute with(GuardMiddlewareKind guard, boolean sticky) {
         return new OfferedRoute(
                 ROUTE.router(),
                 ROUTE.service(),
@@ -84,7 +84,7 @@ class SpilloverRoutesTest {
 
     @Test
     void aCopyOfAPoolHasAWayBackWithoutAnyChangeOfHaproxysFile() throws Exception {
-        Forwarding forwarding = forwarding(ROUTE, ROUTE);
+        NodeForwardingConfig forwarding = forwarding(ROUTE, ROUTE);
 
         assertThat(forwarding.wayBack(new ServiceName(SHOP), EdgeScheme.HTTPS))
                 .hasValueSatisfying(own -> assertThat(own.address()).hasToString("10.8.0.1:443"));
@@ -100,18 +100,18 @@ class SpilloverRoutesTest {
 
     @Test
     void copiesThatTakeTurnsOrKeepSessionsNeverShare() throws Exception {
-        assertThat(shares(ROUTE, ROUTE.with(Copies.ONE_AT_A_TIME))).isFalse();
-        assertThat(shares(ROUTE.with(Copies.SINGLE), ROUTE)).isFalse();
-        assertThat(shares(ROUTE, with(RouteGuard.NONE, true))).isFalse();
+        assertThat(shares(ROUTE, ROUTE.with(ReplicaMode.ONE_AT_A_TIME))).isFalse();
+        assertThat(shares(ROUTE.with(ReplicaMode.SINGLE), ROUTE)).isFalse();
+        assertThat(shares(ROUTE, with(GuardMiddlewareKind.NONE, true))).isFalse();
     }
 
     @Test
     void noGuardBecomesEasier() throws Exception {
-        OfferedRoute login = with(RouteGuard.LOGIN, false);
+        OfferedRoute login = with(GuardMiddlewareKind.LOGIN, false);
 
         assertThat(shares(login, login)).isTrue();
         assertThat(shares(login, ROUTE)).isFalse();
-        assertThat(shares(login, with(RouteGuard.OTHER, false))).isFalse();
+        assertThat(shares(login, with(GuardMiddlewareKind.OTHER, false))).isFalse();
         remembers = true;
         assertThat(shares(ROUTE, ROUTE)).isFalse();
     }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.Container;
@@ -141,7 +141,7 @@ class ContainerServicesTest {
                 .service(new ServiceName("cache"))
                 .orElseThrow();
 
-        assertThat(service.copies()).isEqualTo(Copies.ONE_AT_A_TIME);
+        assertThat(service.copies()).isEqualTo(ReplicaMode.ONE_AT_A_TIME);
         assertThat(service.backends()).extracting(Backend::node).containsExactly(TWO, ONE);
     }
 
@@ -153,7 +153,7 @@ class ContainerServicesTest {
         "pool, POOL, 1, 0"
     })
     void theWordForCopiesHoldsForAllThatAContainerServesAndAnUnknownOneKeepsItAtHome(
-            String word, Copies meant, int offers, int refused) {
+            String word, ReplicaMode meant, int offers, int refused) {
         Map<String, String> labels = Map.of(
                 "outrider.copies", word,
                 "outrider.tcp", "6379",

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.Copies;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
@@ -31,7 +31,7 @@ final class Contests {
     /** Returns the host names, and routers with their provider, that the labels keep to their node. */
     static Set<String> withheld(NodeContainers own) {
         return own.routers().keySet().stream()
-                .filter(name -> own.routers().get(name) == Copies.THIS_NODE_ONLY)
+                .filter(name -> own.routers().get(name) == ReplicaMode.THIS_NODE_ONLY)
                 .collect(Collectors.toSet());
     }
 

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.checks.Check;
-import org.bolabaden.outrider.health.budget.EdgeBudget;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.probe.CheckBudgetCharge;
 import org.bolabaden.outrider.health.probe.ProbeListener;
 import org.bolabaden.outrider.health.probe.ProbeResult;
@@ -31,7 +31,7 @@ class BusyEdgeTest {
     private static final Duration HANDSHAKE = Duration.ofSeconds(1);
 
     private final TestingCertificates certificates = new TestingCertificates();
-    private final EdgeBudget budget = new EdgeBudget(() -> 0);
+    private final EdgeProbeBudget budget = new EdgeProbeBudget(() -> 0);
 
     @TempDir
     Path directory;
@@ -46,7 +46,7 @@ class BusyEdgeTest {
     @Test
     void theHandshakeTimesOutAtAnEdgeThatAnswersNothing() throws Exception {
         assertThat(outcome()).isEqualTo("tls:timeout");
-        assertThat(budget.spend(EdgeBudget.Cost.HANDSHAKE)).isPositive();
+        assertThat(budget.spend(EdgeProbeBudget.Cost.HANDSHAKE)).isPositive();
     }
 
     private String outcome() throws Exception {

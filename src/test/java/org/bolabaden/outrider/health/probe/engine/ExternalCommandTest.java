@@ -2,7 +2,7 @@ package org.bolabaden.outrider.health.probe.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.bolabaden.outrider.support.process.Commands.Result;
+import org.bolabaden.outrider.support.process.ProcessRunner.Result;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -29,7 +29,7 @@ import org.bolabaden.outrider.health.probe.ProbeTargetDetails;
 import org.bolabaden.outrider.health.probe.protocols.DnsProber;
 import org.bolabaden.outrider.health.probe.protocols.NextStep;
 import org.bolabaden.outrider.health.probe.protocols.Prober;
-import org.bolabaden.outrider.support.process.Commands;
+import org.bolabaden.outrider.support.process.ProcessRunner;
 import org.bolabaden.outrider.support.tls.PemFiles;
 
 /** What backends answer to their checks: each check as the registry's reader makes it, its answers cut as a network would. */
@@ -153,7 +153,7 @@ public final class HostileAnswers {
     }
 
     private static Reading command(byte[] input) {
-        Commands.Result ended = new Commands.Result.Ended(input.length % 3, new String(input, StandardCharsets.UTF_8));
+        ProcessRunner.Result ended = new ProcessRunner.Result.Ended(input.length % 3, new String(input, StandardCharsets.UTF_8));
         return Reading.of(ExternalCommand.judge(ended).isEmpty())
                 .telling(ExternalCommand.said(java.util.List.of(), ended));
     }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.config.registry.checks.Check.Redis.Role;
 import org.bolabaden.outrider.health.probe.TestingCertificates;
 import org.bolabaden.outrider.health.probe.TestingRedis;
 import org.bolabaden.outrider.health.probe.protocols.RedisProber;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +43,7 @@ class RedisCheckTest {
         engine.close();
     }
 
-    private static Backends asking(int port, Optional<Role> role, Optional<Duration> lag, Optional<Login> login) {
+    private static Backends asking(int port, Optional<Role> role, Optional<Duration> lag, Optional<LoginCredentials> login) {
         return Backends.at(port)
                 .timeout(LONG)
                 .check(common -> new Check.Redis(common, role, lag, login, Optional.empty()));
@@ -57,7 +57,7 @@ class RedisCheckTest {
         return engine.outcome(asking(port, Optional.of(role), Optional.empty(), Optional.empty()));
     }
 
-    private static String outcome(int port, Login login) throws Exception {
+    private static String outcome(int port, LoginCredentials login) throws Exception {
         return engine.outcome(asking(port, Optional.of(Role.PRIMARY), Optional.empty(), Optional.of(login)));
     }
 
@@ -105,7 +105,7 @@ class RedisCheckTest {
     void aPasswordIsLeftOutWhereTheServerHasNone() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "open sesame\n");
         try (TestingRedis redis = new TestingRedis(directory)) {
-            assertThat(outcome(redis.port(), new Login(Optional.empty(), secret)))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.empty(), secret)))
                     .isEqualTo("passed");
         }
     }
@@ -117,17 +117,17 @@ class RedisCheckTest {
         Path empty = Files.writeString(directory.resolve("empty"), "");
         try (TestingRedis redis = new TestingRedis(directory, "--requirepass", "open sesame")) {
             assertThat(outcome(redis.port())).isEqualTo("redis:noauth");
-            assertThat(outcome(redis.port(), new Login(Optional.empty(), secret)))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.empty(), secret)))
                     .isEqualTo("passed");
-            assertThat(outcome(redis.port(), new Login(Optional.of("default"), secret)))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.of("default"), secret)))
                     .isEqualTo("passed");
-            assertThat(outcome(redis.port(), new Login(Optional.of("somebody"), secret)))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.of("somebody"), secret)))
                     .isEqualTo("redis:wrongpass");
-            assertThat(outcome(redis.port(), new Login(Optional.empty(), wrong)))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.empty(), wrong)))
                     .isEqualTo("redis:wrongpass");
-            assertThat(outcome(redis.port(), new Login(Optional.empty(), empty)))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.empty(), empty)))
                     .isEqualTo("redis:password_unreadable");
-            assertThat(outcome(redis.port(), new Login(Optional.empty(), directory.resolve("none"))))
+            assertThat(outcome(redis.port(), new LoginCredentials(Optional.empty(), directory.resolve("none"))))
                     .isEqualTo("redis:password_unreadable");
         }
     }
@@ -136,7 +136,7 @@ class RedisCheckTest {
     void aUserThatMayNotAskFails() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "watch");
         try (TestingRedis redis = new TestingRedis(directory, "--user", "watcher", "on", ">watch", "+ping")) {
-            Login watcher = new Login(Optional.of("watcher"), secret);
+            LoginCredentials watcher = new LoginCredentials(Optional.of("watcher"), secret);
             assertThat(outcome(redis.port(), watcher)).isEqualTo("redis:noperm");
             assertThat(engine.outcome(asking(redis.port(), Optional.empty(), Optional.empty(), Optional.of(watcher))))
                     .isEqualTo("passed");
@@ -152,7 +152,7 @@ class RedisCheckTest {
                             redis.port(),
                             Optional.empty(),
                             Optional.empty(),
-                            Optional.of(new Login(Optional.empty(), secret)))
+                            Optional.of(new LoginCredentials(Optional.empty(), secret)))
                     .every(Duration.ofMillis(100))
                     .build();
             scheduled.replace(often);

@@ -52,8 +52,8 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     WITHOUT_ROLE {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            Map<Endpoint, Roles.Answer> all = new HashMap<>();
-            listed.forEach(one -> all.put(one, new Roles.Answer(new RedisRole.Master(), now.now())));
+            Map<Endpoint, LastRoleReplies.Answer> all = new HashMap<>();
+            listed.forEach(one -> all.put(one, new LastRoleReplies.Answer(new RedisRole.Master(), now.now())));
             return FailoverRules.decide(roles(now, all), listed);
         }
     },
@@ -61,8 +61,8 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
     WITH_STALE_ROLES {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
-            Map<Endpoint, Roles.Answer> all = new HashMap<>();
-            now.roles().answers().forEach((one, role) -> all.put(one, new Roles.Answer(role.role(), now.now())));
+            Map<Endpoint, LastRoleReplies.Answer> all = new HashMap<>();
+            now.roles().answers().forEach((one, role) -> all.put(one, new LastRoleReplies.Answer(role.role(), now.now())));
             return FailoverRules.decide(roles(now, all), listed);
         }
     },
@@ -148,8 +148,8 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
         return new FailoverInput(now.roster(), now.heard(), now.roles(), standing, now.now());
     }
 
-    private static FailoverInput roles(FailoverInput now, Map<Endpoint, Roles.Answer> answers) {
-        Roles roles = new Roles(answers, now.roles().listening(), now.now());
+    private static FailoverInput roles(FailoverInput now, Map<Endpoint, LastRoleReplies.Answer> answers) {
+        LastRoleReplies roles = new LastRoleReplies(answers, now.roles().listening(), now.now());
         return new FailoverInput(now.roster(), now.heard(), roles, now.standing(), now.now());
     }
 

@@ -75,7 +75,7 @@ class FailoverInputTest {
     }
 
     private FailoverInput now() {
-        return new FailoverInput(ROSTER, heard, Roles.none(NOW), STANDING, NOW);
+        return new FailoverInput(ROSTER, heard, LastRoleReplies.none(NOW), STANDING, NOW);
     }
 
     private FailoverInputTest content(Instant since) {

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.health.sentinel.answers.MinReplicas;
 import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
-import org.bolabaden.outrider.health.sentinel.answers.WatchedReplica;
+import org.bolabaden.outrider.health.sentinel.answers.SentinelReplicaView;
 import org.bolabaden.outrider.health.sentinel.answers.WriteLimits;
 import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
@@ -254,7 +254,7 @@ class FailoverRisksTest {
                         2,
                         3,
                         Optional.empty(),
-                        List.of(new WatchedReplica(redis(9), Optional.of(WatchedReplica.Flaw.DOWN))),
+                        List.of(new SentinelReplicaView(redis(9), Optional.of(SentinelReplicaView.Flaw.DOWN))),
                         CALM));
 
         assertThat(readiness().risks()).isEmpty();

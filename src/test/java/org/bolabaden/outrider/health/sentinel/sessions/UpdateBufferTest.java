@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.ServiceUpdate;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 
@@ -22,12 +22,12 @@ class UpdateBufferTest {
     private final UpdateBuffer buffer = new UpdateBuffer(3);
     private final Taker taker = new Taker();
 
-    private static ServiceUpdate signal(int number) {
-        return new ServiceUpdate(SERVICE, new SentinelUpdate.Ticked(Instant.ofEpochSecond(number)));
+    private static PrimarySignalMessage signal(int number) {
+        return new PrimarySignalMessage(SERVICE, new SentinelUpdate.Ticked(Instant.ofEpochSecond(number)));
     }
 
     /** Takes what it has asked for. */
-    private static final class Taker implements Flow.Subscriber<Message<ServiceUpdate>> {
+    private static final class Taker implements Flow.Subscriber<Message<PrimarySignalMessage>> {
         private final List<Long> taken = new ArrayList<>();
         private Flow.Subscription subscription;
 
@@ -37,7 +37,7 @@ class UpdateBufferTest {
         }
 
         @Override
-        public void onNext(Message<ServiceUpdate> message) {
+        public void onNext(Message<PrimarySignalMessage> message) {
             taken.add(message.getPayload().signal().at().getEpochSecond());
         }
 

@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
 import org.bolabaden.outrider.fuzz.Hostile;
 import org.bolabaden.outrider.fuzz.JsonGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 
 /** What the receivers of notifications answer, and the files that say who they are. */
 public final class HostileReceivers {
@@ -41,7 +41,7 @@ public final class HostileReceivers {
         secrets.secret(token);
         String body = new String(input, StandardCharsets.UTF_8);
         int status = List.of(200, 302, 429, 500, 403, 429).get(input.length % 6);
-        HttpCaller.Answer answer = new HttpCaller.Answer(status, body.lines().findFirst(), body);
+        VertxHttpClient.Answer answer = new VertxHttpClient.Answer(status, body.lines().findFirst(), body);
         return switch (HttpPost.judge(answer)) {
             case Outcome.Delivered taken -> Reading.taken().telling(MessageSender.told(taken.words(), secrets));
             case Outcome.PartlyDelivered partly -> Reading.taken().telling(partly.words());

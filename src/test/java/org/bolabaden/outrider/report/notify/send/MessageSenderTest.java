@@ -12,15 +12,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
-import org.bolabaden.outrider.config.registry.settings.Receiver.MailTls;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.MailTls;
 import org.bolabaden.outrider.report.notify.Message;
 import org.bolabaden.outrider.report.notify.MessageLine;
 import org.bolabaden.outrider.report.notify.WebhookBody;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -76,8 +76,8 @@ class MessageSenderTest {
                 false);
     }
 
-    private static Receiver receiver(Receiver.Target target) {
-        return new Receiver("phone", target, Optional.empty(), Receiver.Selection.DEFAULT, Receiver.Pace.DEFAULT);
+    private static NotificationReceiver receiver(NotificationReceiver.Target target) {
+        return new NotificationReceiver("phone", target, Optional.empty(), NotificationReceiver.Selection.DEFAULT, NotificationReceiver.Pace.DEFAULT);
     }
 
     private Address url(String path) {
@@ -88,16 +88,16 @@ class MessageSenderTest {
         return Files.writeString(directory.resolve(name), content + "\n");
     }
 
-    private Outcome deliver(Receiver.Target target) throws InterruptedException {
+    private Outcome deliver(NotificationReceiver.Target target) throws InterruptedException {
         return courier.deliver(oneDown(), receiver(target));
     }
 
     @Test
     void aWebhookGetsSignedJsonAndItsToken() throws Exception {
-        Receiver.Token token = new Receiver.Token(Optional.empty(), secret("token", "tk-9471"));
+        NotificationReceiver.Token token = new NotificationReceiver.Token(Optional.empty(), secret("token", "tk-9471"));
 
         Outcome outcome = deliver(
-                new Receiver.Webhook(url("/hook?x=1"), Optional.of(token), Optional.of(secret("key", "sign-me-5500"))));
+                new NotificationReceiver.Webhook(url("/hook?x=1"), Optional.of(token), Optional.of(secret("key", "sign-me-5500"))));
 
         assertThat(outcome).isEqualTo(new Outcome.Delivered("HTTP 200: ok"));
         ReceivingServer.Posted posted = server.posted().getFirst();
@@ -116,9 +116,9 @@ class MessageSenderTest {
 
     @Test
     void aTokenCanHaveAHeaderOfItsOwn() throws Exception {
-        deliver(new Receiver.Webhook(
+        deliver(new NotificationReceiver.Webhook(
                 url("/hook"),
-                Optional.of(new Receiver.Token(Optional.of("X-Key"), secret("token", "tk-9471"))),
+                Optional.of(new NotificationReceiver.Token(Optional.of("X-Key"), secret("token", "tk-9471"))),
                 Optional.empty()));
 
         assertThat(server.posted().getFirst().header("X-key")).isEqualTo("tk-9471");
@@ -127,7 +127,7 @@ class MessageSenderTest {
 
     @Test
     void ntfyIsPublishedToAsJsonAboveTheTopic() throws Exception {
-        deliver(new Receiver.Ntfy(
+        deliver(new NotificationReceiver.Ntfy(
                 url("/push/ops"), Optional.of(2), List.of("rack3"), Optional.of(secret("token", "tk_ntfy"))));
 
         ReceivingServer.Posted posted = server.posted().getFirst();
@@ -144,11 +144,11 @@ class MessageSenderTest {
     @Test
     void discordAndSlackGetTheirForms() throws Exception {
         server.answers(204, Map.of(), "");
-        assertThat(deliver(new Receiver.Discord(url("/api/webhooks/1/x"))))
+        assertThat(deliver(new NotificationReceiver.Discord(url("/api/webhooks/1/x"))))
                 .isEqualTo(new Outcome.Delivered("HTTP 204"));
         server.answers(200, Map.of(), "ok");
         Path file = secret("slack-url", server.url("/services/T0/B0/sEcReT"));
-        deliver(new Receiver.Slack(new Address.InFile(file)));
+        deliver(new NotificationReceiver.Slack(new Address.InFile(file)));
 
         assertThat(server.posted().getFirst().json().path("content").asText())
                 .isEqualTo("**node1: web node2:80: backend down**");
@@ -167,7 +167,7 @@ class MessageSenderTest {
     @Test
     void whoTakesNoMoreForNowSaysForHowLong() throws Exception {
         server.answers(429, Map.of("Retry-After", "7"), "slow down");
-        assertThat(deliver(new Receiver.Slack(url("/x"))))
+        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))))
                 .isEqualTo(new Outcome.Failed(
                         "HTTP 429: slow down", Optional.of(Duration.ofSeconds(7)), Outcome.Failure.LIMITED));
 
@@ -175,7 +175,7 @@ class MessageSenderTest {
                 429,
                 Map.of("Retry-After", "65"),
                 "{\"message\": \"limited\", \"retry_after\": 64.57, \"global\": false}");
-        assertThat(deliver(new Receiver.Discord(url("/x"))))
+        assertThat(deliver(new NotificationReceiver.Discord(url("/x"))))
                 .isInstanceOfSatisfying(
                         Outcome.Failed.class,
                         failed -> assertThat(failed.retryAfter())
@@ -187,7 +187,7 @@ class MessageSenderTest {
     void aRedirectIsNotFollowed() throws Exception {
         server.answers(302, Map.of("Location", server.url("/elsewhere")), "");
 
-        assertThat(deliver(new Receiver.Slack(url("/x"))).words())
+        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).words())
                 .startsWith("HTTP 302")
                 .contains("redirects");
         assertThat(server.posted()).hasSize(1);
@@ -197,9 +197,9 @@ class MessageSenderTest {
     void whatTheReceiverSaysIsToldWithoutSecrets() throws Exception {
         server.answers(404, Map.of(), "no webhook /services/T0/sEcReT for tk-9471\r\n" + "x".repeat(9_000));
 
-        Outcome outcome = deliver(new Receiver.Webhook(
+        Outcome outcome = deliver(new NotificationReceiver.Webhook(
                 url("/services/T0/sEcReT"),
-                Optional.of(new Receiver.Token(Optional.empty(), secret("token", "tk-9471"))),
+                Optional.of(new NotificationReceiver.Token(Optional.empty(), secret("token", "tk-9471"))),
                 Optional.empty()));
 
         assertThat(outcome.words()).startsWith("HTTP 404: no webhook … for …").doesNotContain("sEcReT", "9471");
@@ -210,14 +210,14 @@ class MessageSenderTest {
     void whoHangsIsGivenUp() throws Exception {
         server.hangs();
 
-        assertThat(deliver(new Receiver.Slack(url("/x"))).words()).isNotEmpty().matches(".*(5 s|closed|timeout).*");
+        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).words()).isNotEmpty().matches(".*(5 s|closed|timeout).*");
     }
 
     @Test
     void whoIsNotThereIsAFailureInWords() throws Exception {
         server.close();
 
-        assertThat(deliver(new Receiver.Slack(url("/secret-path"))))
+        assertThat(deliver(new NotificationReceiver.Slack(url("/secret-path"))))
                 .isInstanceOf(Outcome.Failed.class)
                 .satisfies(outcome ->
                         assertThat(outcome.words()).contains("refused").doesNotContain("secret-path"));
@@ -227,22 +227,22 @@ class MessageSenderTest {
     void aMissingSecretIsAFailureThatNamesItsFile() throws Exception {
         Path missing = directory.resolve("missing");
 
-        assertThat(deliver(new Receiver.Slack(new Address.InFile(missing))).words())
+        assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(missing))).words())
                 .endsWith("/missing: no such file");
-        assertThat(deliver(new Receiver.Slack(new Address.InFile(secret("bad", "not a url s3cret"))))
+        assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(secret("bad", "not a url s3cret"))))
                         .words())
                 .contains("not an http:// or https:// URL")
                 .doesNotContain("s3cret");
     }
 
-    private Receiver mail(MailServer to, MailTls tls, Optional<Path> ca, Optional<Login> login) {
-        Receiver.Email email = new Receiver.Email(
+    private NotificationReceiver mail(MailServer to, MailTls tls, Optional<Path> ca, Optional<LoginCredentials> login) {
+        NotificationReceiver.Email email = new NotificationReceiver.Email(
                 new Endpoint("localhost", to.port()),
                 tls,
                 login,
                 "outrider@example.org",
                 List.of("ops@example.org", "boss@example.org"));
-        return new Receiver("mail", email, ca, Receiver.Selection.DEFAULT, Receiver.Pace.DEFAULT);
+        return new NotificationReceiver("mail", email, ca, NotificationReceiver.Selection.DEFAULT, NotificationReceiver.Pace.DEFAULT);
     }
 
     @Test

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
 import org.bolabaden.outrider.fleet.peers.ReceiverReport;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.report.verdict.LatestVerdict;
@@ -70,22 +70,22 @@ class NotificationStageTest {
         vertx.close();
     }
 
-    private Receiver receiver(String name, String path, Duration groupFor) {
-        return new Receiver(
+    private NotificationReceiver receiver(String name, String path, Duration groupFor) {
+        return new NotificationReceiver(
                 name,
-                new Receiver.Webhook(
-                        new Receiver.Address.Written(URI.create(server.url(path))), Optional.empty(), Optional.empty()),
+                new NotificationReceiver.Webhook(
+                        new NotificationReceiver.Address.Written(URI.create(server.url(path))), Optional.empty(), Optional.empty()),
                 Optional.empty(),
                 Selection.DEFAULT,
                 new Pace(Duration.ZERO, groupFor, Duration.ZERO, 1_000));
     }
 
-    private Receiver channel(Receiver.Messenger service) {
-        return new Receiver(
+    private NotificationReceiver channel(NotificationReceiver.Messenger service) {
+        return new NotificationReceiver(
                 "channel",
-                new Receiver.Channel(
+                new NotificationReceiver.Channel(
                         service,
-                        new Receiver.Address.Written(URI.create(server.url("/ops"))),
+                        new NotificationReceiver.Address.Written(URI.create(server.url("/ops"))),
                         Optional.empty(),
                         "!a:b.org"),
                 Optional.empty(),
@@ -208,7 +208,7 @@ class NotificationStageTest {
     })
     void aReceiverThatTakesNothingIsACauseUntilItIsCorrected(int status, String body) {
         server.answers(status, Map.of(), body);
-        notifications.follow(List.of(channel(Receiver.Messenger.MATTERMOST)));
+        notifications.follow(List.of(channel(NotificationReceiver.Messenger.MATTERMOST)));
         events.emit(down("node1:80"));
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(notifications.causes(Instant.now()))
@@ -220,7 +220,7 @@ class NotificationStageTest {
 
         events.emit(up("node1:80"));
         server.answers(200, Map.of(), "ok");
-        notifications.follow(List.of(channel(Receiver.Messenger.TEAMS)));
+        notifications.follow(List.of(channel(NotificationReceiver.Messenger.TEAMS)));
 
         await().atMost(PATIENCE).until(() -> notifications.causes(Instant.now()).isEmpty());
     }
@@ -229,10 +229,10 @@ class NotificationStageTest {
     void aReceiverThatHangsDelaysNoOther() {
         server.hangs();
         ReceivingServer quick = new ReceivingServer();
-        Receiver other = new Receiver(
+        NotificationReceiver other = new NotificationReceiver(
                 "quick",
-                new Receiver.Webhook(
-                        new Receiver.Address.Written(URI.create(quick.url("/quick"))),
+                new NotificationReceiver.Webhook(
+                        new NotificationReceiver.Address.Written(URI.create(quick.url("/quick"))),
                         Optional.empty(),
                         Optional.empty()),
                 Optional.empty(),
@@ -275,7 +275,7 @@ class NotificationStageTest {
                 424,
                 Map.of(),
                 APPRISE_424.formatted("[\"INFO\", \"2026-12-26 07:54:57,269\", \"Sent JSON POST notification.\"]"));
-        notifications.follow(List.of(channel(Receiver.Messenger.APPRISE)));
+        notifications.follow(List.of(channel(NotificationReceiver.Messenger.APPRISE)));
 
         events.emit(down("node1:80"));
         await().atMost(PATIENCE).until(() -> !emitted("notification_failed").isEmpty());
@@ -291,7 +291,7 @@ class NotificationStageTest {
     void aMessageThatApprisePassedToNoTargetIsSentAgain() {
         server.answers(
                 424, Map.of(), APPRISE_424.formatted("[\"WARNING\", \"2026-12-26 07:54:57,269\", \"Failed to send\"]"));
-        notifications.follow(List.of(channel(Receiver.Messenger.APPRISE)));
+        notifications.follow(List.of(channel(NotificationReceiver.Messenger.APPRISE)));
 
         events.emit(down("node1:80"));
 
@@ -301,7 +301,7 @@ class NotificationStageTest {
     @Test
     void aRetryKeepsItsMatrixTransactionIdUntilThereIsMoreToTell() {
         server.answers(504, Map.of(), "");
-        notifications.follow(List.of(channel(Receiver.Messenger.MATRIX)));
+        notifications.follow(List.of(channel(NotificationReceiver.Messenger.MATRIX)));
 
         events.emit(down("node1:80"));
         await().atMost(PATIENCE).until(() -> about("node1:80").size() >= 2);

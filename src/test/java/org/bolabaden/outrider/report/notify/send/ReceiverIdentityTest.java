@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,25 +17,25 @@ class ReceiverIdentityTest {
     private static final String TOPIC = "https://ntfy.example.org/our-topic";
     private final ReceiverIdentity identity = new ReceiverIdentity();
 
-    private static Receiver.Address url(String text) {
-        return new Receiver.Address.Written(URI.create(text));
+    private static NotificationReceiver.Address url(String text) {
+        return new NotificationReceiver.Address.Written(URI.create(text));
     }
 
-    private Optional<String> ntfy(Receiver.Address address) {
-        return identity.of(new Receiver.Ntfy(address, Optional.empty(), List.of(), Optional.empty()));
+    private Optional<String> ntfy(NotificationReceiver.Address address) {
+        return identity.of(new NotificationReceiver.Ntfy(address, Optional.empty(), List.of(), Optional.empty()));
     }
 
-    private Optional<String> channel(Receiver.Messenger service, Path token, String room) {
-        return identity.of(new Receiver.Channel(service, url(TOPIC), Optional.of(token), room));
+    private Optional<String> channel(NotificationReceiver.Messenger service, Path token, String room) {
+        return identity.of(new NotificationReceiver.Channel(service, url(TOPIC), Optional.of(token), room));
     }
 
     @Test
     void theContentOfAFileCountsAndIsNotShown(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("url");
-        assertThat(ntfy(new Receiver.Address.InFile(file))).isEmpty();
+        assertThat(ntfy(new NotificationReceiver.Address.InFile(file))).isEmpty();
         Files.writeString(file, TOPIC + "\n");
 
-        assertThat(ntfy(new Receiver.Address.InFile(file)))
+        assertThat(ntfy(new NotificationReceiver.Address.InFile(file)))
                 .isEqualTo(ntfy(url(TOPIC)))
                 .isNotEqualTo(ntfy(url(TOPIC + "2")))
                 .get()
@@ -48,17 +48,17 @@ class ReceiverIdentityTest {
         Path one = Files.writeString(directory.resolve("one"), "token-one");
         Path two = Files.writeString(directory.resolve("two"), "token-two");
 
-        assertThat(channel(Receiver.Messenger.TELEGRAM, one, "1"))
-                .isNotEqualTo(channel(Receiver.Messenger.TELEGRAM, one, "2"));
-        assertThat(channel(Receiver.Messenger.GOTIFY, one, ""))
-                .isNotEqualTo(channel(Receiver.Messenger.GOTIFY, two, ""));
+        assertThat(channel(NotificationReceiver.Messenger.TELEGRAM, one, "1"))
+                .isNotEqualTo(channel(NotificationReceiver.Messenger.TELEGRAM, one, "2"));
+        assertThat(channel(NotificationReceiver.Messenger.GOTIFY, one, ""))
+                .isNotEqualTo(channel(NotificationReceiver.Messenger.GOTIFY, two, ""));
     }
 
     @Test
     void webhooksAndAlertmanagerAreNeverShared() {
-        assertThat(identity.of(new Receiver.Webhook(url(TOPIC), Optional.empty(), Optional.empty())))
+        assertThat(identity.of(new NotificationReceiver.Webhook(url(TOPIC), Optional.empty(), Optional.empty())))
                 .isEmpty();
-        assertThat(identity.of(new Receiver.Channel(Receiver.Messenger.ALERTMANAGER, url(TOPIC), Optional.empty(), "")))
+        assertThat(identity.of(new NotificationReceiver.Channel(NotificationReceiver.Messenger.ALERTMANAGER, url(TOPIC), Optional.empty(), "")))
                 .isEmpty();
     }
 }

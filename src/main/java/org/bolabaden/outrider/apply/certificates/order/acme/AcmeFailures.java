@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.exception.AcmeServerException;
@@ -55,7 +55,7 @@ public final class AcmeFailures {
                 thrown.getCause() == null
                         ? new OrderException(
                                 reached,
-                                authority + " failed: " + line(HttpCaller.words(thrown)),
+                                authority + " failed: " + line(VertxHttpClient.words(thrown)),
                                 CHECK_REACHABILITY,
                                 retryAfter)
                         : of(thrown.getCause(), directory, reached, retryAfter);

@@ -22,24 +22,24 @@ import java.util.concurrent.Flow;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
-import org.bolabaden.outrider.support.http.BlockingCaller;
+import org.bolabaden.outrider.support.http.BlockingHttpClient;
 import org.bolabaden.outrider.support.time.Deadline;
 
-/** Gives acme4j a {@link BlockingCaller} in the shape that it expects, so that any address of the authority serves. */
+/** Gives acme4j a {@link BlockingHttpClient} in the shape that it expects, so that any address of the authority serves. */
 final class AcmeHttp extends HttpClient {
     private static final int LONGEST_ANSWER = 1024 * 1024;
     private static final int MAX_REDIRECTS = 5;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     private final SSLContext tls;
-    private final BlockingCaller caller;
+    private final BlockingHttpClient caller;
     private final Duration perRequest;
     private final Deadline end;
 
     /** Creates a client whose requests all end by {@code end}. */
     AcmeHttp(SSLContext tls, Duration perRequest, Deadline end) {
         this.tls = tls;
-        this.caller = new BlockingCaller(tls::getSocketFactory, LONGEST_ANSWER);
+        this.caller = new BlockingHttpClient(tls::getSocketFactory, LONGEST_ANSWER);
         this.perRequest = perRequest;
         this.end = end;
     }
@@ -72,7 +72,7 @@ final class AcmeHttp extends HttpClient {
         Deadline due = perRequest.compareTo(end.remaining()) < 0 ? Deadline.after(perRequest) : end;
         URI url = request.uri();
         for (int redirects = 0; ; redirects++) {
-            BlockingCaller.Response response = caller.call(request.method(), url, headers, body, due);
+            BlockingHttpClient.Response response = caller.call(request.method(), url, headers, body, due);
             Optional<URI> next = redirect(request, url, response);
             if (next.isEmpty() || redirects == MAX_REDIRECTS) {
                 return answer(request, url, response, handler);
@@ -82,7 +82,7 @@ final class AcmeHttp extends HttpClient {
     }
 
     /** Follows no POST, whose signature covers its URL, and never leaves TLS. */
-    private static Optional<URI> redirect(HttpRequest request, URI asked, BlockingCaller.Response response) {
+    private static Optional<URI> redirect(HttpRequest request, URI asked, BlockingHttpClient.Response response) {
         if (request.method().equals("POST") || !REDIRECTS.contains(response.status())) {
             return Optional.empty();
         }
@@ -98,7 +98,7 @@ final class AcmeHttp extends HttpClient {
     }
 
     private static <T> HttpResponse<T> answer(
-            HttpRequest request, URI url, BlockingCaller.Response response, HttpResponse.BodyHandler<T> handler) {
+            HttpRequest request, URI url, BlockingHttpClient.Response response, HttpResponse.BodyHandler<T> handler) {
         HttpHeaders headers = HttpHeaders.of(response.headers(), (name, value) -> true);
         HttpResponse.BodySubscriber<T> reader = handler.apply(new Head(response.status(), headers, Version.HTTP_1_1));
         // The whole body is there, so it is handed over without regard to the reader's demand.

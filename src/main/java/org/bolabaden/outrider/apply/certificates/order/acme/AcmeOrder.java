@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException.Kind;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -46,7 +46,7 @@ public final class AcmeOrder {
      *
      * @param replaces whether the authority accepted the certificate as the successor of another
      */
-    public record Issued(KeyedCertificate certificate, boolean replaces) {}
+    public record Issued(CertificateWithKey certificate, boolean replaces) {}
 
     private AcmeOrder(AcmeSession open, CertificateDomains names, Order order) {
         this.open = open;
@@ -137,14 +137,14 @@ public final class AcmeOrder {
         return new OrderException(Kind.REFUSED, reason, "check certificates.directory", Duration.ZERO);
     }
 
-    private KeyedCertificate certificate(NodeName node)
+    private CertificateWithKey certificate(NodeName node)
             throws AcmeException, GeneralSecurityException, OrderException, InterruptedException {
         KeyPair key = OrderKeys.fresh();
         byte[] request = SigningRequest.of(names.names(), key);
         order.execute(request);
         await(order, Status.VALID, order::getError, Kind.LOST);
         try {
-            KeyedCertificate issued = KeyedCertificate.of(
+            CertificateWithKey issued = CertificateWithKey.of(
                     order.getCertificate().getCertificateChain(), key.getPrivate(), CertificateOrigin.orderedBy(node));
             if (!issued.facts().names().equals(names)) {
                 throw OrderException.lost("the CA issued a certificate for other names");
@@ -172,7 +172,7 @@ public final class AcmeOrder {
             }
             Thread.sleep(pause);
             resource.fetch();
-            pause = Times.least(LONGEST_PAUSE, open.retryAfter().orElse(pause.multipliedBy(2)));
+            pause = TimeComparisons.least(LONGEST_PAUSE, open.retryAfter().orElse(pause.multipliedBy(2)));
         }
     }
 }

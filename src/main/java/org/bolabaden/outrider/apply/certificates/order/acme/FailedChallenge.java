@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param promising whether the same challenge may pass the next time, as when only one of a name's addresses is dead
  * @param test what the self-test of HTTP-01 saw, if it failed too
  */
-public record FailedChallenge(boolean byDns, boolean promising, Optional<SelfTestResult.Digest> test) {}
+public record FailedChallenge(boolean byDns, boolean promising, Optional<Http01SelfTestResult.Digest> test) {}

@@ -10,14 +10,14 @@ import org.bolabaden.outrider.fleet.traefik.ChallengePath;
  * @param obstacle what in this node's Traefik is known to stop challenges, with its remedy
  * @param takeover how long the nodes need to take the connections of port 80; empty if the challenge gets through without that
  */
-public record Http01Solver(SelfTestResult test, Optional<String> obstacle, Optional<Duration> takeover)
+public record Http01Solver(Http01SelfTestResult test, Optional<String> obstacle, Optional<Duration> takeover)
         implements ChallengeSolver {
     /**
      * Decides whether the nodes take port 80. That delays its visitors, so a middleware that may let the authority pass is tried first.
      *
      * @param refused whether the authority has refused the last order of the name
      */
-    public static boolean needsPort(ChallengePath.Barrier barrier, SelfTestResult test, boolean refused) {
+    public static boolean needsPort(ChallengePath.Barrier barrier, Http01SelfTestResult test, boolean refused) {
         return switch (barrier) {
             case NONE -> false;
             case POSSIBLE -> refused || test.misses().stream().anyMatch(TokenFetcher.Miss::answered);

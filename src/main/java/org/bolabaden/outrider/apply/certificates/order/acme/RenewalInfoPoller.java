@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.bolabaden.outrider.apply.certificates.KeyedCertificate;
+import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
 import org.bolabaden.outrider.support.time.Deadline;
 
 /**
@@ -72,12 +72,12 @@ public final class RenewalInfoPoller {
      *
      * @return whether it asked
      */
-    public boolean askOneWindow(List<KeyedCertificate> held) {
+    public boolean askOneWindow(List<CertificateWithKey> held) {
         Set<String> present =
                 held.stream().map(one -> one.facts().fingerprint()).collect(Collectors.toSet());
         windows.keySet().retainAll(present);
         nextWindowRequest.keySet().retainAll(present);
-        Optional<KeyedCertificate> due = held.stream()
+        Optional<CertificateWithKey> due = held.stream()
                 .filter(one -> nextWindowRequest
                         .getOrDefault(one.facts().fingerprint(), Deadline.now())
                         .hasPassed())
@@ -90,7 +90,7 @@ public final class RenewalInfoPoller {
      * Asks for a certificate's renewal window, and returns the pause before the next request. Without an answer, the
      * last window or the certificate's dates decide.
      */
-    private Duration ask(KeyedCertificate certificate) {
+    private Duration ask(CertificateWithKey certificate) {
         Optional<String> id = RenewalId.of(certificate.chain().getFirst());
         if (id.isEmpty() || certificate.facts().isExpired(now())) {
             return LONGEST_PAUSE;
@@ -98,9 +98,9 @@ public final class RenewalInfoPoller {
         try {
             AcmeClient.Suggestion said = authority.suggestion(id.get());
             said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
-            return Times.greatest(MIN_PAUSE, Times.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+            return TimeComparisons.greatest(MIN_PAUSE, TimeComparisons.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
         } catch (OrderException unanswered) {
-            return Times.greatest(AFTER_FAILURE, Times.least(unanswered.retryAfter(), LONGEST_PAUSE));
+            return TimeComparisons.greatest(AFTER_FAILURE, TimeComparisons.least(unanswered.retryAfter(), LONGEST_PAUSE));
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.fleet.traefik.ChallengeRouters;
-import org.bolabaden.outrider.support.http.HttpCaller;
+import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.names.HostResolver;
 
 /**
@@ -27,7 +27,7 @@ import org.bolabaden.outrider.support.names.HostResolver;
  * @param lookup public DNS, as this node sees it
  * @param patience how long the nodes may take to hear of an order, and their proxies to follow
  */
-public record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Duration patience) {
+public record TokenFetcher(VertxHttpClient web, HostResolver.Lookup lookup, int port, Duration patience) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final int LONGEST_ANSWER = 512;
     private static final int TOKEN_BYTES = 24;
@@ -46,11 +46,11 @@ public record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port,
         }
     }
 
-    private record Fetched(HttpCaller.Answer answer, boolean redirected) {}
+    private record Fetched(VertxHttpClient.Answer answer, boolean redirected) {}
 
     public static TokenFetcher ofTheMachine(Vertx vertx) {
         return new TokenFetcher(
-                new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER),
+                new VertxHttpClient(vertx, DEADLINE, LONGEST_ANSWER),
                 HostResolver.Lookup.ofTheMachine(),
                 HTTP,
                 Duration.ofSeconds(15));
@@ -81,7 +81,7 @@ public record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port,
         List<Miss> misses = new ArrayList<>();
         for (Map.Entry<InetAddress, Future<Fetched>> one : asked.entrySet()) {
             try {
-                Fetched got = HttpCaller.await(one.getValue(), DEADLINE.multipliedBy(2));
+                Fetched got = VertxHttpClient.await(one.getValue(), DEADLINE.multipliedBy(2));
                 if (got.answer().status() != 200 || !got.answer().body().strip().equals(token + "." + thumbprint)) {
                     misses.add(new Miss(one.getKey(), got.answer().status(), got.redirected()));
                 }
@@ -101,8 +101,8 @@ public record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port,
                         : Future.succeededFuture(new Fetched(answer, false)));
     }
 
-    private Future<HttpCaller.Answer> send(String scheme, String name, InetAddress address, int at, String token) {
-        RequestOptions request = HttpCaller.request(
+    private Future<VertxHttpClient.Answer> send(String scheme, String name, InetAddress address, int at, String token) {
+        RequestOptions request = VertxHttpClient.request(
                         HttpMethod.GET, URI.create(scheme + "://" + name + ChallengeRouters.PATH + token))
                 .setServer(SocketAddress.inetSocketAddress(at, HostResolver.text(address)));
         return web.send(request, "", new HttpClientOptions().setTrustAll(true).setVerifyHost(false));

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.config.registry.checks.Check;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 
@@ -105,7 +105,7 @@ public final class ConfigurationWarnings {
         }
     }
 
-    private void check(Receiver receiver, Registry registry) {
+    private void check(NotificationReceiver receiver, Registry registry) {
         receiver.selection().services().stream()
                 .filter(name -> !registry.services().containsKey(name))
                 .sorted()

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.settings.CertificateSettings;
 import org.bolabaden.outrider.config.registry.settings.DnsSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Lists the files that hold secrets, by the settings that name them. */
@@ -45,7 +45,7 @@ public final class SecretPaths {
 
     private void look(PeerStore store) {
         String path = "peers." + (store instanceof PeerStore.Etcd ? "etcd" : "redis");
-        add(path + ".password_file", store.login().map(Login::passwordFile));
+        add(path + ".password_file", store.login().map(LoginCredentials::passwordFile));
         add(path + ".key", store.credentials().map(HealthCheckTlsSettings.Credentials::key));
     }
 
@@ -59,33 +59,33 @@ public final class SecretPaths {
         }
     }
 
-    private void look(String path, Receiver.Target target) {
+    private void look(String path, NotificationReceiver.Target target) {
         switch (target) {
-            case Receiver.Webhook hook -> {
+            case NotificationReceiver.Webhook hook -> {
                 add(path + ".url_file", hook.url());
-                add(path + ".token_file", hook.token().map(Receiver.Token::file));
+                add(path + ".token_file", hook.token().map(NotificationReceiver.Token::file));
                 add(path + ".signature_file", hook.signatureFile());
             }
-            case Receiver.Ntfy ntfy -> {
+            case NotificationReceiver.Ntfy ntfy -> {
                 add(path + ".url_file", ntfy.url());
                 add(path + ".token_file", ntfy.tokenFile());
             }
-            case Receiver.Discord discord -> add(path + ".url_file", discord.url());
-            case Receiver.Slack slack -> add(path + ".url_file", slack.url());
-            case Receiver.Channel channel -> {
+            case NotificationReceiver.Discord discord -> add(path + ".url_file", discord.url());
+            case NotificationReceiver.Slack slack -> add(path + ".url_file", slack.url());
+            case NotificationReceiver.Channel channel -> {
                 add(path + ".url_file", channel.url());
                 add(path + ".token_file", channel.tokenFile());
             }
-            case Receiver.Email email ->
-                add(path + ".password_file", email.login().map(Login::passwordFile));
+            case NotificationReceiver.Email email ->
+                add(path + ".password_file", email.login().map(LoginCredentials::passwordFile));
         }
     }
 
     private void look(Service service) {
         String path = service.section().key() + "." + service.name();
         service.sentinel().ifPresent(sentinel -> {
-            add(path + ".sentinel.password-file", sentinel.redis().map(Login::passwordFile));
-            add(path + ".sentinel.sentinel-password-file", sentinel.login().map(Login::passwordFile));
+            add(path + ".sentinel.password-file", sentinel.redis().map(LoginCredentials::passwordFile));
+            add(path + ".sentinel.sentinel-password-file", sentinel.login().map(LoginCredentials::passwordFile));
         });
         service.backends().forEach(backend -> look(path + ".check", backend.check()));
     }
@@ -94,12 +94,12 @@ public final class SecretPaths {
         if (check instanceof Check.Several several) {
             several.parts().forEach(part -> look(path, part));
         } else if (check instanceof Check.Redis redis) {
-            add(path + ".password-file", redis.login().map(Login::passwordFile));
+            add(path + ".password-file", redis.login().map(LoginCredentials::passwordFile));
         }
     }
 
-    private void add(String setting, Receiver.Address address) {
-        if (address instanceof Receiver.Address.InFile in) {
+    private void add(String setting, NotificationReceiver.Address address) {
+        if (address instanceof NotificationReceiver.Address.InFile in) {
             add(setting, Optional.of(in.file()));
         }
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
-import org.bolabaden.outrider.config.registry.settings.Proxy;
+import org.bolabaden.outrider.config.registry.settings.ProxyKind;
 
 /** Says what a node lacks that renders HAProxy's file and has no runtime socket, and which line gives it one. */
 public final class SocketAdvice {
@@ -15,7 +15,7 @@ public final class SocketAdvice {
 
     public static Optional<String> of(NodeSettings settings, Registry registry) {
         List<Template> templates = settings.templates().stream()
-                .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
+                .filter(template -> ProxyKind.of(template) == ProxyKind.HAPROXY)
                 .toList();
         if (templates.isEmpty() || settings.haproxy().socket().isPresent()) {
             return Optional.empty();

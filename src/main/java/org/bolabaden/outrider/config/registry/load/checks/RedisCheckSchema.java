@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Values;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes the keys of a Redis check. */
 public final class RedisCheckSchema implements CheckKind {
@@ -54,7 +54,7 @@ public final class RedisCheckSchema implements CheckKind {
                 common,
                 own.get(ROLE),
                 own.get(MAX_LAG),
-                own.get(PASSWORD_FILE).map(file -> new Login(own.get(USER), file)),
+                own.get(PASSWORD_FILE).map(file -> new LoginCredentials(own.get(USER), file)),
                 own.get(CheckTlsSchema.TLS));
     }
 }

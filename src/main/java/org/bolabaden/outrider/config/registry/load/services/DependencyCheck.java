@@ -13,9 +13,9 @@ import java.util.Set;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
 final class DependencyCheck {
@@ -39,15 +39,15 @@ final class DependencyCheck {
         for (Located<ServiceName> parent : named) {
             if (parent.value().equals(service)) {
                 mistakes.add(
-                        parent, QuotableText.name(service.value()) + " depends on itself, expected another service");
+                        parent, ConfigExcerptRedactor.name(service.value()) + " depends on itself, expected another service");
             } else if (!parents.containsKey(parent.value())) {
                 List<String> known =
                         parents.keySet().stream().map(ServiceName::value).toList();
-                String remedy = NearestName.of(parent.value().value(), known)
+                String remedy = SpellingSuggester.of(parent.value().value(), known)
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse("expected the name of a service");
                 mistakes.add(
-                        parent, "no service " + QuotableText.name(parent.value().value()) + ", " + remedy);
+                        parent, "no service " + ConfigExcerptRedactor.name(parent.value().value()) + ", " + remedy);
             } else {
                 once.claim(parent.value(), parent);
             }
@@ -102,9 +102,9 @@ final class DependencyCheck {
     private static String cycle(Deque<ServiceName> path, ServiceName back) {
         List<String> names = new ArrayList<>(path.stream()
                 .dropWhile(name -> !name.equals(back))
-                .map(name -> QuotableText.part(name.value()))
+                .map(name -> ConfigExcerptRedactor.part(name.value()))
                 .toList());
-        names.add(QuotableText.part(back.value()));
+        names.add(ConfigExcerptRedactor.part(back.value()));
         return String.join(" → ", names);
     }
 }

@@ -73,7 +73,7 @@ final class FollowedBackendOverrides {
                 new FollowedBackendOverride(
                         keys.value(ServiceSchema.IGNORE),
                         keys.get(ServiceSchema.CHECK).map(_ -> check),
-                        new PrimaryAssembly(lookup, mistakes).source(keys, check, List.of()),
+                        new PrimarySettingsResolver(lookup, mistakes).source(keys, check, List.of()),
                         keys.get(ServiceSchema.STANDBYS),
                         keys.list(MaintenanceSchema.KEY)));
     }

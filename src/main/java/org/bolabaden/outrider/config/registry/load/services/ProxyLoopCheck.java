@@ -13,7 +13,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.CertificatePaths;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
-import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.support.files.DirectoryListing;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -68,7 +68,7 @@ record ProxyLoopCheck(NodeSettings settings, Predicate<String> ownAddress, boole
         Haproxy haproxy = settings.haproxy();
         List<String> binds = new ArrayList<>();
         if (service.section() == Section.TCP && bindsTcp) {
-            TcpAddresses addresses = service.hasPublicPort() ? TcpAddresses.ALL : haproxy.tcpBind();
+            TcpBindAddresses addresses = service.hasPublicPort() ? TcpBindAddresses.ALL : haproxy.tcpBind();
             service.port()
                     .ifPresent(bound -> addresses.beforePort().forEach(address -> binds.add(address + ":" + bound)));
         }

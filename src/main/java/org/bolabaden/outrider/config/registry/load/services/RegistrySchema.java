@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
-import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
@@ -32,7 +32,7 @@ public final class RegistrySchema {
                     IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
-            "address", LimitedSchema.host(ScalarSchemas.HOST), "Where the node is reached, if not by its name.");
+            "address", RightsRestrictedSchema.host(ScalarSchemas.HOST), "Where the node is reached, if not by its name.");
     static final Key<List<TableSchema.Row<String, Values>>> NODES = Key.optional(
             "nodes",
             new TableSchema<>(

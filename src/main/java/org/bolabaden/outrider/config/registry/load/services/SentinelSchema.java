@@ -11,7 +11,7 @@ import org.bolabaden.outrider.config.registry.SentinelSettings;
 import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RedisCheckSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
-import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Values;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 
 /** Describes {@code sentinel:} of a tcp service. */
@@ -35,7 +35,7 @@ final class SentinelSchema {
     private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new LimitedSchema<>(ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
+                    new RightsRestrictedSchema<>(ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
                     "a list such as [\"node1:26379\", \"node2:26379\", \"node3:26379\"]"),
@@ -106,12 +106,12 @@ final class SentinelSchema {
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
     static SentinelSettings resolve(Values written, NodeLookup nodes, ErrorCollector mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
-        Optional<Login> redis = written.get(PASSWORD_FILE).map(file -> new Login(written.get(USER), file));
+        Optional<LoginCredentials> redis = written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
         // If the Sentinels have their own password, it is unlikely to belong to the Redis user, so that user is not
         // inherited.
-        Optional<Login> login = written.get(SENTINEL_PASSWORD_FILE)
-                .map(file -> new Login(own, file))
-                .or(() -> redis.map(both -> new Login(own.or(both::user), both.passwordFile())));
+        Optional<LoginCredentials> login = written.get(SENTINEL_PASSWORD_FILE)
+                .map(file -> new LoginCredentials(own, file))
+                .or(() -> redis.map(both -> new LoginCredentials(own.or(both::user), both.passwordFile())));
         HealthCheckTlsSettings tls = written.value(TLS);
         return new SentinelSettings(
                 written.value(MASTER),

@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.CachePolicy;
 import org.bolabaden.outrider.config.registry.load.checks.CheckSchema;
 import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
-import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
@@ -36,7 +36,7 @@ final class ServiceSchema {
             "[A-Za-z0-9][A-Za-z0-9._-]{0," + (LONGEST_NAME - 1) + "}");
 
     private static final Schema<List<Located<RawBackend>>> SOME_BACKENDS = new ListSchema<>(
-            new LimitedSchema<>(
+            new RightsRestrictedSchema<>(
                             BackendSchema.FORM,
                             (limits, backend) ->
                                     limits.ofHost(backend.endpoint().host()))
@@ -151,7 +151,7 @@ final class ServiceSchema {
                                 CHECK,
                                 STANDBYS,
                                 IGNORE,
-                                WireSchema.TLS,
+                                WireProtocolSchema.TLS,
                                 DEPENDS_ON,
                                 MaintenanceSchema.KEY,
                                 backends),
@@ -165,7 +165,7 @@ final class ServiceSchema {
             fields.error(NODES, "cannot be combined with 'backends', expected one of the two");
         } else {
             Stream.concat(
-                            Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireSchema.TLS, DEPENDS_ON),
+                            Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireProtocolSchema.TLS, DEPENDS_ON),
                             SiteSchema.OF_HTTP.stream())
                     .forEach(key -> fields.error(
                             key, "applies only to a service with backends, expected this setting in the"

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.Site;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.HeadersSchema;
-import org.bolabaden.outrider.config.registry.load.common.LimitedSchema;
+import org.bolabaden.outrider.config.registry.load.common.RightsRestrictedSchema;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.TraefikNameSchemas;
 import org.bolabaden.outrider.config.registry.values.HostPattern;
@@ -118,7 +118,7 @@ public final class SiteSchema {
 
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
-            new ListSchema<>(LimitedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+            new ListSchema<>(RightsRestrictedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -144,7 +144,7 @@ public final class SiteSchema {
             "TLS towards clients.");
     private static final Key<Path> CERTIFICATE = Key.optional(
             "certificate",
-            LimitedSchema.file(FilePathSchemas.PLAIN_FORM),
+            RightsRestrictedSchema.file(FilePathSchemas.PLAIN_FORM),
             "PEM file with a certificate and its key. With it, HAProxy terminates TLS for this service.");
     public static final Key<List<String>> ACCEPT_PROXY = Key.optional(
             "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
@@ -173,10 +173,10 @@ public final class SiteSchema {
             MAX_SESSIONS,
             ERROR_PAGES,
             HTTPS,
-            WireSchema.PROTOCOL,
-            WireSchema.SEND_PROXY);
+            WireProtocolSchema.PROTOCOL,
+            WireProtocolSchema.SEND_PROXY);
     public static final List<Key<?>> OF_TCP = List.of(
-            SNI, CERTIFICATE, ACCEPT_PROXY, PUBLIC, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireSchema.SEND_PROXY);
+            SNI, CERTIFICATE, ACCEPT_PROXY, PUBLIC, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireProtocolSchema.SEND_PROXY);
 
     private SiteSchema() {}
 
@@ -267,7 +267,7 @@ public final class SiteSchema {
             refuse.accept(
                     MAX_SESSIONS, "would leave clients waiting for a former primary, expected maxclients in Redis");
             refuse.accept(
-                    WireSchema.SEND_PROXY, "Redis does not know the PROXY protocol, expected a service without it");
+                    WireProtocolSchema.SEND_PROXY, "Redis does not know the PROXY protocol, expected a service without it");
         }
         site.changes().redirects().forEach((from, to) -> {
             if (isCircle(from, to)) {

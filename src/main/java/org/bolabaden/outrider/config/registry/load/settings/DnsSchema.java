@@ -28,7 +28,7 @@ import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Describes {@code dns:}. */
 final class DnsSchema {
@@ -196,12 +196,12 @@ final class DnsSchema {
         Optional<String> zone = fields.get(ZONE);
         Set<String> known = new LinkedHashSet<>();
         for (Located<String> name : fields.list(NAMES)) {
-            String shown = QuotableText.name(name.value());
+            String shown = ConfigExcerptRedactor.name(name.value());
             if (!known.add(name.value())) {
                 mistakes.add(name, shown + " is listed twice, expected it once");
             }
             if (zone.isPresent() && !isIn(name.value(), zone.get())) {
-                mistakes.add(name, shown + " is not in the zone, expected a name in " + QuotableText.part(zone.get()));
+                mistakes.add(name, shown + " is not in the zone, expected a name in " + ConfigExcerptRedactor.part(zone.get()));
             }
         }
         return List.copyOf(known);

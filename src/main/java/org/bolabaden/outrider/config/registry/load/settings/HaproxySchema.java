@@ -10,7 +10,7 @@ import org.bolabaden.outrider.config.registry.load.services.AccessSchema;
 import org.bolabaden.outrider.config.registry.load.services.SiteSchema;
 import org.bolabaden.outrider.config.registry.settings.HaproxyAddress;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Haproxy;
-import org.bolabaden.outrider.config.registry.settings.TcpAddresses;
+import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
@@ -113,7 +113,7 @@ public final class HaproxySchema {
                     fields.value(HTTP_BIND),
                     fields.value(HTTPS_BIND),
                     fields.get(CERTIFICATE),
-                    new TcpAddresses(fields.list(TCP_BIND)),
+                    new TcpBindAddresses(fields.list(TCP_BIND)),
                     fields.get(PROGRAM),
                     fields.get(LOG),
                     fields.get(CONFIG),

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Pace;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Selection;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Target;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Pace;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Selection;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Target;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
@@ -20,12 +20,12 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.NearestName;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.support.observe.AlarmType;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.EventNames;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Describes {@code notify:}, the list of the receivers of notifications. */
 final class NotifySchema {
@@ -46,19 +46,19 @@ final class NotifySchema {
     private static final Key<Target> WEBHOOK =
             Key.optional("webhook", NotifyTargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
     private static final Key<Target> ALERTMANAGER =
-            key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Defaults: repeat_after 1m, most_per_hour 1000.");
+            key(NotificationReceiver.Messenger.ALERTMANAGER, "An Alertmanager. Defaults: repeat_after 1m, most_per_hour 1000.");
     private static final List<Key<Target>> TARGETS = List.of(
             WEBHOOK,
             Key.optional("ntfy", NotifyTargetSchemas.NTFY, "A topic of ntfy."),
             Key.optional("discord", NotifyTargetSchemas.DISCORD, "A Discord channel, by its webhook."),
             Key.optional("slack", NotifyTargetSchemas.SLACK, "A Slack channel, by its incoming webhook."),
             Key.optional("email", NotifyTargetSchemas.EMAIL, "Mail over SMTP."),
-            key(Receiver.Messenger.TELEGRAM, "A Telegram chat, by a bot. Needs no url."),
-            key(Receiver.Messenger.GOTIFY, "A Gotify server."),
-            key(Receiver.Messenger.MATTERMOST, "A Mattermost channel, by its incoming webhook."),
-            key(Receiver.Messenger.APPRISE, "An Apprise API, at /notify/KEY."),
-            key(Receiver.Messenger.MATRIX, "A Matrix room, by its homeserver."),
-            key(Receiver.Messenger.TEAMS, "A Teams channel, by a workflow's webhook."),
+            key(NotificationReceiver.Messenger.TELEGRAM, "A Telegram chat, by a bot. Needs no url."),
+            key(NotificationReceiver.Messenger.GOTIFY, "A Gotify server."),
+            key(NotificationReceiver.Messenger.MATTERMOST, "A Mattermost channel, by its incoming webhook."),
+            key(NotificationReceiver.Messenger.APPRISE, "An Apprise API, at /notify/KEY."),
+            key(NotificationReceiver.Messenger.MATRIX, "A Matrix room, by its homeserver."),
+            key(NotificationReceiver.Messenger.TEAMS, "A Teams channel, by a workflow's webhook."),
             ALERTMANAGER);
     private static final Key<Path> CA =
             FilePathSchemas.key("ca", "PEM file with the CAs to trust. Default: the system's.");
@@ -97,7 +97,7 @@ final class NotifySchema {
             "The maximum number of messages per hour; further ones are combined into one. Alerts for a site or node"
                     + " that is down are exempt.");
 
-    private static final MappingSchema<Located<Receiver>> RECEIVER = MappingSchema.checked(
+    private static final MappingSchema<Located<NotificationReceiver>> RECEIVER = MappingSchema.checked(
                     "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
                     Stream.of(
                                     List.of(NAME),
@@ -116,12 +116,12 @@ final class NotifySchema {
                     NotifySchema::build)
             .eitherOf(TARGETS.stream().map(List::<Key<?>>of).toList());
 
-    static final Schema<List<Receiver>> FORM =
+    static final Schema<List<NotificationReceiver>> FORM =
             new ListSchema<>(RECEIVER, 0, "a list of receivers").then(NotifySchema::distinct);
 
     private NotifySchema() {}
 
-    private static Key<Target> key(Receiver.Messenger service, String what) {
+    private static Key<Target> key(NotificationReceiver.Messenger service, String what) {
         return Key.optional(service.word(), NotifyTargetSchemas.of(service), what);
     }
 
@@ -132,7 +132,7 @@ final class NotifySchema {
         return fields.has(WEBHOOK) ? Pace.WEBHOOK : Pace.DEFAULT;
     }
 
-    private static Optional<Located<Receiver>> build(Fields fields) {
+    private static Optional<Located<NotificationReceiver>> build(Fields fields) {
         Selection selection = new Selection(
                 fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
         Pace usual = usualPace(fields);
@@ -145,7 +145,7 @@ final class NotifySchema {
                 .flatMap(key -> fields.get(key).stream())
                 .findFirst()
                 .map(to -> new Located<>(
-                        new Receiver(fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
+                        new NotificationReceiver(fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
                         fields.located(NAME)
                                 .map(Located::place)
                                 .orElse(fields.mapping().place()),
@@ -163,15 +163,15 @@ final class NotifySchema {
         if (known.contains(name.value())) {
             return Optional.of(name.value());
         }
-        String remedy = NearestName.of(name.value(), known)
+        String remedy = SpellingSuggester.of(name.value(), known)
                 .map(near -> "did you mean '" + near + "'?")
                 .orElse("expected one of those in docs/reference/events.md, such as backend_down");
-        where.mistakes().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);
+        where.mistakes().add(name, "there is no event " + ConfigExcerptRedactor.name(name.value()) + ", " + remedy);
         return Optional.empty();
     }
 
     /** Returns the receivers, and reports any two that have the same name. */
-    private static Optional<List<Receiver>> distinct(Located<List<Located<Receiver>>> written, DecodeContext where) {
+    private static Optional<List<NotificationReceiver>> distinct(Located<List<Located<NotificationReceiver>>> written, DecodeContext where) {
         Set<String> names = new HashSet<>();
         written.value().stream()
                 .filter(receiver -> !names.add(receiver.value().name()))
@@ -179,7 +179,7 @@ final class NotifySchema {
                         .add(
                                 second,
                                 "another receiver is called "
-                                        + QuotableText.name(second.value().name())
+                                        + ConfigExcerptRedactor.name(second.value().name())
                                         + " too, expected a 'name' of its own"));
         return Optional.of(written.value().stream().map(Located::value).toList());
     }

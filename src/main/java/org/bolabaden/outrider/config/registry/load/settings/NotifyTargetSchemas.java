@@ -11,16 +11,16 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.common.UrlSchemas;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Address;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Discord;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Email;
-import org.bolabaden.outrider.config.registry.settings.Receiver.MailTls;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Ntfy;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Slack;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Target;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Token;
-import org.bolabaden.outrider.config.registry.settings.Receiver.Webhook;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Address;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Discord;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Email;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.MailTls;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Ntfy;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Slack;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Target;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Token;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver.Webhook;
 import org.bolabaden.outrider.config.registry.yaml.Fields;
 import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
@@ -29,7 +29,7 @@ import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes the targets of {@code notify:}, with one schema for each kind. */
 final class NotifyTargetSchemas {
@@ -135,13 +135,13 @@ final class NotifyTargetSchemas {
 
     private NotifyTargetSchemas() {}
 
-    static Schema<Target> of(Receiver.Messenger service) {
+    static Schema<Target> of(NotificationReceiver.Messenger service) {
         return switch (service) {
             case TELEGRAM ->
                 MappingSchema.of(
                         "a mapping with token_file and chat",
                         List.of(URL, OWN_TOKEN, CHAT),
-                        fields -> new Receiver.Channel(
+                        fields -> new NotificationReceiver.Channel(
                                 service,
                                 new Address.Written(fields.get(URL).orElse(URI.create("https://api.telegram.org"))),
                                 fields.get(OWN_TOKEN),
@@ -149,17 +149,17 @@ final class NotifyTargetSchemas {
             case GOTIFY -> server(service, OWN_TOKEN, List.of());
             case MATRIX -> server(service, OWN_TOKEN, List.of(ROOM));
             case ALERTMANAGER -> server(service, TOKEN_FILE, List.of());
-            case MATTERMOST, APPRISE, TEAMS -> channel(url -> new Receiver.Channel(service, url, Optional.empty(), ""));
+            case MATTERMOST, APPRISE, TEAMS -> channel(url -> new NotificationReceiver.Channel(service, url, Optional.empty(), ""));
         };
     }
 
-    private static Schema<Target> server(Receiver.Messenger service, Key<Path> token, List<Key<String>> room) {
+    private static Schema<Target> server(NotificationReceiver.Messenger service, Key<Path> token, List<Key<String>> room) {
         return MappingSchema.<Target>checked(
                         "a mapping with url and token_file",
                         Stream.<Key<?>>concat(Stream.of(URL, URL_FILE, token), room.stream())
                                 .toList(),
                         fields -> address(fields)
-                                .map(url -> new Receiver.Channel(
+                                .map(url -> new NotificationReceiver.Channel(
                                         service, url, fields.get(token), room.isEmpty() ? "" : fields.value(ROOM))))
                 .eitherOf(ONE_URL);
     }
@@ -200,7 +200,7 @@ final class NotifyTargetSchemas {
                 server,
                 fields.get(TLS).orElse(server.port() == IMPLICIT_TLS_PORT ? MailTls.TLS : MailTls.STARTTLS),
                 fields.get(USER)
-                        .flatMap(user -> fields.get(PASSWORD_FILE).map(file -> new Login(Optional.of(user), file))),
+                        .flatMap(user -> fields.get(PASSWORD_FILE).map(file -> new LoginCredentials(Optional.of(user), file))),
                 fields.value(FROM),
                 fields.value(TO));
     }

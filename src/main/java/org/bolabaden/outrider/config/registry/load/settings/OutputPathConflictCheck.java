@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.config.registry.yaml.Yaml;
-import org.bolabaden.outrider.support.observe.QuotableText;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public final class OutputPathConflictCheck {
                 if (read.contains(file)) {
                     mistakes.add(
                             output,
-                            QuotableText.name(output.value().toString())
+                            ConfigExcerptRedactor.name(output.value().toString())
                                     + " is a file that Outrider reads, expected another one to write");
                 }
             });

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.config.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 
 /** Describes {@code peers.redis} and {@code peers.etcd}. */
 public final class PeerStoreSchema {
@@ -109,10 +109,10 @@ public final class PeerStoreSchema {
                 fields.value(REDIS_PREFIX));
     }
 
-    private static Optional<Login> login(Fields fields) {
+    private static Optional<LoginCredentials> login(Fields fields) {
         if (fields.has(USER) && !fields.has(PASSWORD)) {
             fields.error("a user without a password, expected password_file beside it");
         }
-        return fields.get(PASSWORD).map(file -> new Login(fields.get(USER), file));
+        return fields.get(PASSWORD).map(file -> new LoginCredentials(fields.get(USER), file));
     }
 }

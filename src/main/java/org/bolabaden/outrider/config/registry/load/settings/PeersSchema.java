@@ -9,7 +9,7 @@ import org.bolabaden.outrider.config.registry.load.checks.CheckTlsSchema;
 import org.bolabaden.outrider.config.registry.load.common.FilePathSchemas;
 import org.bolabaden.outrider.config.registry.load.common.ScalarSchemas;
 import org.bolabaden.outrider.config.registry.load.services.BackendSchema;
-import org.bolabaden.outrider.config.registry.load.services.RegistryAssembly;
+import org.bolabaden.outrider.config.registry.load.services.RegistryAssembler;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peer;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -33,10 +33,10 @@ final class PeersSchema {
                             0,
                             "a list of peers")
                     .then((peers, where) -> {
-                        if (peers.value().size() > RegistryAssembly.MAX_NODES) {
+                        if (peers.value().size() > RegistryAssembler.MAX_NODES) {
                             where.error(
                                     peers.place(),
-                                    "more than " + RegistryAssembly.MAX_NODES + " peers, expected fewer");
+                                    "more than " + RegistryAssembler.MAX_NODES + " peers, expected fewer");
                         }
                         return Optional.of(peers.value());
                     }),

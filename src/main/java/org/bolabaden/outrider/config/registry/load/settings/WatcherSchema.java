@@ -18,7 +18,7 @@ import org.bolabaden.outrider.config.registry.settings.NodeSettings.Otlp;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Peers;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Template;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings.Traefik;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.settings.RegistryRights;
 import org.bolabaden.outrider.config.registry.settings.StatusPageSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -56,7 +56,7 @@ public final class WatcherSchema {
             Key.optional("events", EventsSchema.FORM, "A file for events, besides standard output.");
     private static final Key<Otlp> OTLP =
             Key.optional("otlp", OtlpSchema.FORM, "Send metrics, traces and logs to a collector over OTLP.");
-    private static final Key<List<Receiver>> NOTIFY =
+    private static final Key<List<NotificationReceiver>> NOTIFY =
             Key.optional("notify", NotifySchema.FORM, "The receivers of alerts and recoveries.");
     private static final Key<DnsSettings> DNS =
             Key.optional("dns", DnsSchema.FORM, "This node's own public DNS records.");

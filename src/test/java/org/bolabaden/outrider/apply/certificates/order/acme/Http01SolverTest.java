@@ -21,7 +21,7 @@ class Http01SolverTest {
     void port80IsTakenOnlyWhereTheAuthorityIsLikelyToBeStopped(
             ChallengePath.Barrier barrier, int status, boolean refused, boolean taken) {
         InetAddress node = InetAddress.getLoopbackAddress();
-        SelfTestResult test = new SelfTestResult(
+        Http01SelfTestResult test = new Http01SelfTestResult(
                 "shop.example.org",
                 List.of(node),
                 status == 200 ? List.of() : List.of(new TokenFetcher.Miss(node, status, false)));

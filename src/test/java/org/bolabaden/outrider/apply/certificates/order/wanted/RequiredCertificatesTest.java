@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
-import org.bolabaden.outrider.fleet.routing.names.NameTable;
-import org.bolabaden.outrider.fleet.routing.names.WantedName;
+import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
+import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class RequiredCertificatesTest {
     @TempDir
     Path directory;
 
-    private NameTable table = NameTable.EMPTY;
+    private RequestedNameTable table = RequestedNameTable.EMPTY;
     private TraefikConfig traefik = TraefikConfig.EMPTY;
     private boolean dnsFails;
 
@@ -124,15 +124,15 @@ class RequiredCertificatesTest {
                     store: {rule: 'HostSNI(`store.example.net`)', service: app, tls: {}}
                     vault: {rule: 'HostSNI(`vault.example.net`)', service: app, tls: {passthrough: true}}
                 """);
-        table = new NameTable(List.of(
-                row("node1", "home", 443, WantedName.Source.HTTP_ROUTER),
-                row("node1", "plain", 80, WantedName.Source.HTTP_ROUTER),
-                row("node1", "resolved", 8443, WantedName.Source.HTTP_ROUTER),
-                row("node1", "inner", 8443, WantedName.Source.HTTP_ROUTER),
-                row("node1", "store", 6380, WantedName.Source.TCP_ROUTER),
-                row("node1", "vault", 443, WantedName.Source.TCP_ROUTER),
-                row("node1", "san", 443, WantedName.Source.TLS_DOMAINS),
-                row("node2", "theirs", 443, WantedName.Source.HTTP_ROUTER)));
+        table = new RequestedNameTable(List.of(
+                row("node1", "home", 443, RequestedName.Source.HTTP_ROUTER),
+                row("node1", "plain", 80, RequestedName.Source.HTTP_ROUTER),
+                row("node1", "resolved", 8443, RequestedName.Source.HTTP_ROUTER),
+                row("node1", "inner", 8443, RequestedName.Source.HTTP_ROUTER),
+                row("node1", "store", 6380, RequestedName.Source.TCP_ROUTER),
+                row("node1", "vault", 443, RequestedName.Source.TCP_ROUTER),
+                row("node1", "san", 443, RequestedName.Source.TLS_DOMAINS),
+                row("node2", "theirs", 443, RequestedName.Source.HTTP_ROUTER)));
 
         assertThat(wanted("", "http: {}"))
                 .containsExactly(
@@ -142,8 +142,8 @@ class RequiredCertificatesTest {
                         "store.example.net by HTTP");
     }
 
-    private static WantedName row(String node, String router, int port, WantedName.Source source) {
-        return new WantedName(
+    private static RequestedName row(String node, String router, int port, RequestedName.Source source) {
+        return new RequestedName(
                 router + ".example.net",
                 port,
                 source,

@@ -18,11 +18,11 @@ import org.bolabaden.outrider.config.registry.settings.HealthRules.SlowPace;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
-import org.bolabaden.outrider.config.registry.settings.Receiver;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
-import org.bolabaden.outrider.support.secret.Login;
+import org.bolabaden.outrider.support.secret.LoginCredentials;
 import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,19 +80,19 @@ class NodeSettingsLoadTest {
     void receiversHaveTheirDefaultsAndAbsolutePaths() throws Exception {
         Files.copy(Path.of("src/test/resources/registry/good/watcher-notify.yaml"), directory.resolve("watcher.yaml"));
 
-        List<Receiver> receivers =
+        List<NotificationReceiver> receivers =
                 new ConfigurationFiles(directory).read().settings().receivers();
 
         assertThat(receivers)
-                .extracting(Receiver::name)
+                .extracting(NotificationReceiver::name)
                 .containsExactly("webhook", "phone", "discord", "slack", "email");
-        assertThat(receivers.get(2).selection()).isEqualTo(Receiver.Selection.DEFAULT);
+        assertThat(receivers.get(2).selection()).isEqualTo(NotificationReceiver.Selection.DEFAULT);
         assertThat(receivers.get(2).target())
-                .isEqualTo(new Receiver.Discord(new Receiver.Address.InFile(directory.resolve("secrets/discord"))));
+                .isEqualTo(new NotificationReceiver.Discord(new NotificationReceiver.Address.InFile(directory.resolve("secrets/discord"))));
         assertThat(receivers.get(1).pace())
-                .isEqualTo(new Receiver.Pace(Duration.ofMinutes(2), Duration.ZERO, Duration.ZERO, 5));
+                .isEqualTo(new NotificationReceiver.Pace(Duration.ofMinutes(2), Duration.ZERO, Duration.ZERO, 5));
         assertThat(receivers.get(4).target())
-                .satisfies(target -> assertThat(((Receiver.Email) target).tls()).isEqualTo(Receiver.MailTls.TLS));
+                .satisfies(target -> assertThat(((NotificationReceiver.Email) target).tls()).isEqualTo(NotificationReceiver.MailTls.TLS));
         assertThat(receivers.get(4).ca()).contains(directory.resolve("ca.pem"));
         assertThat(receivers.toString()).doesNotContain("team=ops");
     }
@@ -361,7 +361,7 @@ class NodeSettingsLoadTest {
         assertThat(peers.store())
                 .contains(new PeerStore.Etcd(
                         List.of(URI.create("https://n1:2379"), URI.create("https://n2:2379")),
-                        Optional.of(new Login(Optional.of("outrider"), directory.resolve("word"))),
+                        Optional.of(new LoginCredentials(Optional.of("outrider"), directory.resolve("word"))),
                         Optional.empty(),
                         Optional.of(new HealthCheckTlsSettings.Credentials(
                                 directory.resolve("node.pem"), directory.resolve("node.pem"))),

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.apply.certificates;
+
+import java.security.PrivateKey;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.List;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+import org.bolabaden.outrider.fleet.certificates.CertificateFacts;
+import org.bolabaden.outrider.fleet.certificates.CertificateOrigin;
+import org.bolabaden.outrider.fleet.certificates.UnusableCertificateException;
+import org.bolabaden.outrider.support.files.Sha256;
+import org.bolabaden.outrider.support.tls.PemFiles;
+
+/**
+ * A certificate with its chain and its private key, checked to belong together. Immutable. It is no record, so that
+ * neither {@code toString} nor a JSON mapper can show the key.
+ */
+public final class CertificateWithKey {
+
+    private final CertificateFacts facts;
+    private final List<X509Certificate> chain;
+    private final String chainPem;
+    private final String keyPem;
+
+    private CertificateWithKey(CertificateFacts facts, List<X509Certificate> chain, String chainPem, String keyPem) {
+        this.facts = facts;
+        this.chain = List.copyOf(chain);
+        this.chainPem = chainPem;
+        this.keyPem = keyPem;
+    }
+
+    /**
+     * Validates the names, the chain and the key. {@link CertificateRanking} judges the dates.
+     *
+     * @param chain the server's certificate, then each issuer
+     */
+    public static CertificateWithKey of(List<X509Certificate> chain, PrivateKey key, CertificateOrigin origin)
+            throws UnusableCertificateException {
+        if (chain.isEmpty()) {
+            throw new UnusableCertificateException("there is no certificate");
+        }
+        X509Certificate leaf = chain.getFirst();
+        CertificateDomains names = CertificateDomains.require(leaf);
+        CertificateChecks.requireServable(chain, key);
+        try {
+            StringBuilder text = new StringBuilder();
+            for (X509Certificate one : chain) {
+                text.append(PemFiles.block("CERTIFICATE", one.getEncoded()));
+            }
+            CertificateFacts facts = new CertificateFacts(
+                    names,
+                    leaf.getNotBefore().toInstant(),
+                    leaf.getNotAfter().toInstant(),
+                    HexFormat.of().formatHex(Sha256.digest().digest(leaf.getEncoded())),
+                    origin,
+                    chain.size() - 1);
+            return new CertificateWithKey(facts, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
+        } catch (CertificateEncodingException broken) {
+            throw new UnusableCertificateException("the certificate cannot be encoded");
+        }
+    }
+
+    public CertificateFacts facts() {
+        return facts;
+    }
+
+    /** The server's certificate, then each issuer. */
+    public List<X509Certificate> chain() {
+        return chain;
+    }
+
+    String chainPem() {
+        return chainPem;
+    }
+
+    /** Returns the private key as PKCS#8 in PEM. */
+    String keyPem() {
+        return keyPem;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CertificateWithKey that && facts.equals(that.facts) && chainPem.equals(that.chainPem);
+    }
+
+    @Override
+    public int hashCode() {
+        return facts.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "the certificate for " + facts.names();
+    }
+}

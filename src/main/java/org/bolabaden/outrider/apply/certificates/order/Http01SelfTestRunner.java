@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTest;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.TokenFetcher;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+
+/** Runs the self-tests of the announced certificates side by side, so that no name waits for the test of another. One thread starts and reads them, and any thread may drop them. */
+final class Http01SelfTestRunner {
+    private final TokenFetcher fetcher;
+    private final Runnable ended;
+    private final Map<CertificateDomains, Http01SelfTest> tests = new ConcurrentHashMap<>();
+
+    /**
+     * Starts no test yet.
+     *
+     * @param ended is run whenever a test has ended
+     */
+    Http01SelfTestRunner(TokenFetcher fetcher, Runnable ended) {
+        this.fetcher = fetcher;
+        this.ended = ended;
+    }
+
+    /** Starts the missing tests of these certificates, and drops all others. */
+    void follow(List<RequiredCertificate> claimed, OrderReport own) {
+        Set<CertificateDomains> wanted = claimed.stream()
+                .filter(set -> !set.byDns())
+                .map(RequiredCertificate::names)
+                .collect(Collectors.toSet());
+        Set.copyOf(tests.keySet()).stream()
+                .filter(names -> !wanted.contains(names))
+                .forEach(this::drop);
+        for (CertificateDomains names : wanted) {
+            if (!tests.containsKey(names)) {
+                boolean retry = own.historyOf(names).refusal().isPresent();
+                Http01SelfTest test = new Http01SelfTest(fetcher, names.names().getFirst(), own.thumbprint(), retry);
+                tests.put(names, test);
+                test.start(ended);
+            }
+        }
+    }
+
+    /** Returns true if a new name's test has only just begun. An order that is likely to fail, and to take long, waits for that. */
+    boolean expectsPass() {
+        return tests.values().stream().anyMatch(Http01SelfTest::mayPassSoon);
+    }
+
+    /** Returns the result of the test, or empty while it runs. */
+    Optional<Http01SelfTestResult> result(CertificateDomains names) {
+        return Optional.ofNullable(tests.get(names)).flatMap(Http01SelfTest::result);
+    }
+
+    /** Returns what the tests have found wrong so far. */
+    Map<CertificateDomains, String> findings() {
+        Map<CertificateDomains, String> findings = new HashMap<>();
+        tests.forEach((names, test) -> test.finding().ifPresent(found -> findings.put(names, found)));
+        return findings;
+    }
+
+    /** Ends the test and forgets its result. */
+    void drop(CertificateDomains names) {
+        Optional.ofNullable(tests.remove(names)).ifPresent(Http01SelfTest::cancel);
+    }
+
+    void dropAll() {
+        Set.copyOf(tests.keySet()).forEach(this::drop);
+    }
+}

@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.apply.certificates.order;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Failure;
+import org.bolabaden.outrider.apply.certificates.CertificateOrderer.Order;
+import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
+import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
+
+/** Lists the state of the orders for the operator: those that this node needs, and those that only a peer does. */
+record OrderStatusList(OrderReport own, OrderInput input, Instant now) {
+    private static final String NEEDS_DNS =
+            "a wildcard needs DNS-01: put its zone under 'dns:' in watcher.yaml, or a certificate into"
+                    + " certificates.import_dir";
+
+    static List<Order> of(OrderPlanner book, Instant now) {
+        OrderStatusList list = new OrderStatusList(book.report(), book.input(), now);
+        Map<RequiredCertificate, EarliestOrderTime> turns = book.turns(now);
+        return Stream.concat(
+                        book.needed().stream().map(set -> list.ofThisNode(set, Optional.ofNullable(turns.get(set)))),
+                        list.ofPeers())
+                .toList();
+    }
+
+    /** Returns the sets that this node needs and whose last order failed. */
+    static Set<CertificateDomains> failing(OrderPlanner book, Instant now) {
+        OrderStatusList list = new OrderStatusList(book.report(), book.input(), now);
+        return list.own().able().stream()
+                .filter(names -> list.lastFailure(names).isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    private Order ofThisNode(RequiredCertificate set, Optional<EarliestOrderTime> turn) {
+        CertificateDomains names = set.names();
+        if (turn.isEmpty()) {
+            return new Order(
+                    names,
+                    set.unsignable().orElse(NEEDS_DNS),
+                    Optional.empty(),
+                    Optional.empty(),
+                    set.unsignable().isPresent());
+        }
+        Optional<Failure> failure = lastFailure(names);
+        if (failure.isPresent() && isSuperfluous(set)) {
+            String state = "no name needs this wildcard, since each has another certificate; its last request failed: "
+                    + failure.get().reason();
+            return new Order(names, state, Optional.of(turn.get().at()), Optional.empty(), true);
+        }
+        String state = own.activity(names, now).orElse(turn.get().state());
+        return new Order(names, state, Optional.of(turn.get().at()), failure);
+    }
+
+    private boolean isSuperfluous(RequiredCertificate wildcard) {
+        return wildcard.optional()
+                && input.heldFor(wildcard.names())
+                        .filter(held -> !held.isExpired(now))
+                        .isEmpty()
+                && input.wanted().stream()
+                        .filter(set -> !set.byDns())
+                        .map(set -> set.names().names().getFirst())
+                        .allMatch(host -> !wildcard.names().covers(host) || input.isCovered(host, now));
+    }
+
+    /** A peer's wildcard is left out, because only that peer knows whether a name needs it. */
+    private Stream<Order> ofPeers() {
+        Set<CertificateDomains> listed =
+                input.wanted().stream().map(RequiredCertificate::names).collect(Collectors.toCollection(HashSet::new));
+        List<Order> orders = new ArrayList<>();
+        for (OrderReport peer : input.peers()) {
+            for (CertificateDomains names : new TreeSet<>(peer.able())) {
+                Optional<Failure> failure = lastFailure(names);
+                if (!RequiredCertificate.hasWildcard(names)
+                        && (failure.isPresent() || input.heldFor(names).isEmpty())
+                        && listed.add(names)) {
+                    orders.add(new Order(names, stateAt(peer, names), Optional.empty(), failure));
+                }
+            }
+        }
+        return orders.stream();
+    }
+
+    private String stateAt(OrderReport peer, CertificateDomains names) {
+
+        EarliestOrderTime limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
+        return peer.activity(names, now)
+                .orElse(peer.node() + " requests it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
+    }
+
+    private Optional<Failure> lastFailure(CertificateDomains names) {
+        return Stream.concat(
+                        own.historyOf(names).refusal().stream(),
+                        Stream.concat(Stream.of(own), input.peers().stream())
+                                .flatMap(node -> Stream.ofNullable(node.stuck().get(names))))
+                .max(FailedOrder.BY_TIME)
+                .map(failure -> new Failure(failure.node().value(), failure.at(), failure.reason(), failure.remedy()));
+    }
+}

@@ -1,0 +1,115 @@
+package org.bolabaden.outrider.apply.haproxy.follow;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.apply.haproxy.desired.ConfigurationFiles;
+import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
+import org.bolabaden.outrider.apply.haproxy.socket.RuntimeSocket;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.CauseSource;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Adds the backends of a followed HAProxy to the user's configuration. While HAProxy is silent, its last services stay. Thread-safe. */
+public final class HaproxyBackendDiscovery implements CauseSource {
+    private final Supplier<Configuration> written;
+    private final boolean follows;
+    private final Optional<Path> config;
+    private final Map<String, String> seen = new ConcurrentHashMap<>();
+    private Optional<ActualState> actual = Optional.empty();
+    private Map<String, ConfiguredHealthCheck> checks = Map.of();
+    private List<Object> madeOf = List.of();
+    private volatile FollowedServices services;
+    private volatile boolean fileChanged;
+
+    /** Asks a followed HAProxy once, so that the first configuration has its services. */
+    public HaproxyBackendDiscovery(Supplier<Configuration> written) {
+        NodeSettings.Haproxy settings = written.get().settings().haproxy();
+        this.written = written;
+        this.follows = settings.followed();
+        this.config = settings.config();
+        this.services = FollowedServices.none(written.get().registry());
+        settings.socket().filter(_ -> follows).flatMap(HaproxyBackendDiscovery::ask).ifPresent(this::take);
+    }
+
+    private static Optional<ActualState> ask(String socket) {
+        try {
+            return Optional.of(ActualState.read(new RuntimeSocket(socket)));
+        } catch (IOException notThere) {
+            // The applier says why, and keeps trying.
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the user's configuration with HAProxy's services. */
+    public synchronized Configuration running() {
+        Configuration user = written.get();
+        if (actual.isEmpty()) {
+            return user;
+        }
+        ActualState now = actual.get();
+        List<Object> inputs = List.of(user, now.servers(), now.serverStats().keySet(), checks);
+        if (!inputs.equals(madeOf)) {
+            madeOf = inputs;
+            services = FollowedServices.of(
+                    user.registry(), user.settings().healthChecks().schedule(), now, checks);
+            services.registry()
+                    .services()
+                    .keySet()
+                    .forEach(name -> seen.put(NodeLookup.lower(name.value()), name.value()));
+            seen.keySet().retainAll(user.registry().entries().keySet());
+        }
+        return new Configuration(user.settings(), services.registry(), user.at());
+    }
+
+    /** Takes a reading, and returns true if the services have changed. HAProxy's files are read once for each worker. */
+    synchronized boolean take(ActualState now) {
+        if (!follows) {
+            return false;
+        }
+        Registry before = services.registry();
+
+        if (actual.map(ActualState::worker).filter(now.worker()::continues).isEmpty()) {
+            ConfigurationFiles.Found found = new ConfigurationFiles(config, List.of()).read(now.worker());
+            fileChanged = found.changed();
+            checks = ConfiguredHealthCheck.byBackend(found.text(), found.changed());
+            madeOf = List.of();
+        }
+        actual = Optional.of(now);
+        return !running().registry().equals(before);
+    }
+
+    synchronized Optional<ActualState> lastReading() {
+        return actual;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        List<Cause> causes = new ArrayList<>(services.causes(seen, now));
+        if (fileChanged) {
+            causes.add(new Cause(
+                    CauseKind.HAPROXY_DIFFERS,
+                    "haproxy.cfg",
+                    Condition.WELL,
+                    "haproxy.cfg has changed since HAProxy loaded it",
+                    "Outrider copies no health check from it, and uses HAProxy's results.",
+                    "Reload HAProxy when the file is ready.",
+                    "",
+                    now,
+                    Cause.About.CONFIGURATION,
+                    List.of()));
+        }
+        return causes;
+    }
+}

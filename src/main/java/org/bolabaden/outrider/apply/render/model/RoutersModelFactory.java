@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.apply.render.model;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.traefik.model.HostHidingRuleRewriter;
+
+/** Makes the {@link RoutersModel} of a service. Pure. */
+record RoutersModelFactory(NodeSettings.Traefik settings, TraefikRouters routers, TraefikRules rules) {
+    // Traefik before this release has no child routers, or loses the children of a router with several entry points.
+    private static final TraefikVersion CHILD_ROUTERS = new TraefikVersion(3, 6, 2);
+
+    RoutersModel of(Service service, SiteModel site, String directHost) {
+        if (service.section() == Section.TCP) {
+            return RoutersModel.alone(List.of());
+        }
+        TraefikRouters.OfService planned = routers.of(service, settings);
+        boolean open = isOpen(service, planned);
+        boolean direct = planned.direct()
+                && !isGuardedByOthers(service, directHost)
+                && !routers.forms().hasOtherOptions(directHost, planned.tlsOptions(), settings);
+        List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
+                ? ServiceRouter.of(service, site, planned, rules, settings)
+                : List.of();
+        Optional<RateLayer> rate = RateLayer.of(service, own, planned, direct ? directHost : "");
+        return new RoutersModel(
+                open,
+                direct,
+                planned.cached(),
+                planned.priority(),
+                planned.rule(rules.ofNames(service)),
+                planned.middlewares(),
+                own,
+                planned.tlsOptions(),
+                rate.isPresent() && hasChildRouters() ? rate.get() : null,
+                refusal(service, planned).orElse(null),
+                routers.twins().getOrDefault(service.name(), ""),
+                directHost.isEmpty() ? 0 : routers.directPriority().applyAsInt(directHost),
+                form(service, planned, HostHidingRuleRewriter.in(rules.ofNames(service)), resolver(service, site)),
+                form(service, planned, List.of(directHost), settings.certificateResolver()));
+    }
+
+    private RuleForm form(
+            Service service, TraefikRouters.OfService planned, List<String> hosts, Optional<String> resolver) {
+        String options = service.site().entrance().options().orElse(planned.tlsOptions());
+        return routers.forms().ofService(hosts, options, settings, resolver);
+    }
+
+    /** Returns the service's certificate resolver, unless its TLS settings list the domains already, as they do for a wildcard. */
+    private Optional<String> resolver(Service service, SiteModel site) {
+        return site.traefik().tls().contains(", domains: [")
+                ? Optional.empty()
+                : service.site().entrance().resolver().or(settings::certificateResolver);
+    }
+
+    /**
+     * Returns true if Traefik routers are written for the service's host names. A service with TLS options gets them
+     * only if {@code traefik.https_entrypoint} is set, since the options would not apply otherwise.
+     */
+    private boolean isOpen(Service service, TraefikRouters.OfService planned) {
+        return planned.open()
+                && (service.site().entrance().options().isEmpty()
+                        || settings.httpsEntryPoint().isPresent())
+                && (planned.patterns() != TraefikRouters.Patterns.REFUSED
+                        || !rules.ofNames(service).isEmpty());
+    }
+
+    private boolean isGuardedByOthers(Service service, String directHost) {
+        return service.middlewares().isEmpty()
+                && !service.site().isGuarded()
+                && routers.guarded().test(directHost);
+    }
+
+    /**
+     * Returns true if Traefik is known to have child routers. The release must be known, since an earlier Traefik would
+     * drop the whole file.
+     */
+    private boolean hasChildRouters() {
+        return settings.version()
+                .or(routers::version)
+                .filter(release -> release.isAtLeast(CHILD_ROUTERS))
+                .isPresent();
+    }
+
+    private Optional<PathRefusal> refusal(Service service, TraefikRouters.OfService planned) {
+        if (planned.priority() != TraefikRouters.ABOVE_LABELS) {
+            return Optional.empty();
+        }
+        return Optional.of(rules.ofGuardedPaths(service))
+                .filter(rule -> !rule.isEmpty())
+                .map(rule -> new PathRefusal(rule, routers.entryPoints(), routers.secureEntryPoints()));
+    }
+}

@@ -1,0 +1,31 @@
+package org.bolabaden.outrider.cli.change;
+
+import java.time.Duration;
+
+/**
+ * How much longer {@code redeploy} waits for a new container. The time in which Docker calls the container starting
+ * does not count against the patience: its first health check comes only after a whole interval, which may be longer.
+ *
+ * @param patience what is left of the time for a container that is not starting
+ * @param total what is left of the time for any container
+ */
+record ReadinessDeadline(Duration patience, Duration total) {
+    /**
+     * The limit without {@code --timeout}. It runs out well before the drain expires, even for a container that keeps
+     * restarting.
+     */
+    static final ReadinessDeadline USUAL = new ReadinessDeadline(Duration.ofSeconds(60), Duration.ofMinutes(15));
+
+    /** Returns the limit for {@code --timeout}, which applies even while Docker calls the container starting. */
+    static ReadinessDeadline of(Duration timeout) {
+        return new ReadinessDeadline(timeout, timeout);
+    }
+
+    ReadinessDeadline after(Duration waited, boolean starting) {
+        return new ReadinessDeadline(starting ? patience : patience.minus(waited), total.minus(waited));
+    }
+
+    boolean isOver() {
+        return !patience.isPositive() || !total.isPositive();
+    }
+}

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.cli.demo;
+
+import java.time.Duration;
+import java.util.List;
+
+/** What the visitors got in one span of time. */
+record RequestStats(List<Visit> all) {
+    record Visit(DemoResponse answer, Duration took) {}
+
+    long percentServedBy(String node) {
+        long served = all.stream()
+                .map(Visit::answer)
+                .filter(new DemoResponse(true, node)::equals)
+                .count();
+        return Math.round(100.0 * served / Math.max(1, all.size()));
+    }
+
+    /** Tells the mean time of the good answers, that node's share, and the failures. */
+    String summary(String node) {
+        List<Visit> good = all.stream().filter(visit -> visit.answer().served()).toList();
+        double mean = good.stream()
+                .mapToLong(visit -> visit.took().toMillis())
+                .average()
+                .orElse(0);
+        return "%d ms on average, %d %% served by %s. %d of %d requests failed."
+                .formatted(Math.round(mean), percentServedBy(node), node, all.size() - good.size(), all.size());
+    }
+}

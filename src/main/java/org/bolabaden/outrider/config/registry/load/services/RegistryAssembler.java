@@ -1,0 +1,287 @@
+package org.bolabaden.outrider.config.registry.load.services;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.DiscoveredHostSettings;
+import org.bolabaden.outrider.config.registry.DiscoveryRules;
+import org.bolabaden.outrider.config.registry.FollowedBackendOverride;
+import org.bolabaden.outrider.config.registry.MachineAddresses;
+import org.bolabaden.outrider.config.registry.Node;
+import org.bolabaden.outrider.config.registry.NodeLookup;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.UpstreamTls;
+import org.bolabaden.outrider.config.registry.WireProtocol;
+import org.bolabaden.outrider.config.registry.checks.Check;
+import org.bolabaden.outrider.config.registry.load.checks.CheckKind;
+import org.bolabaden.outrider.config.registry.load.checks.CheckKinds;
+import org.bolabaden.outrider.config.registry.load.checks.RawCheck;
+import org.bolabaden.outrider.config.registry.load.services.BackendSchema.RawBackend;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.config.registry.values.ServiceName;
+import org.bolabaden.outrider.config.registry.yaml.ErrorCollector;
+import org.bolabaden.outrider.config.registry.yaml.Located;
+import org.bolabaden.outrider.config.registry.yaml.UniqueNames;
+import org.bolabaden.outrider.config.registry.yaml.Values;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
+public final class RegistryAssembler {
+    // The size limit of a registry, which allows 6,000 services with three backends each.
+    private static final int LARGEST = 30_000;
+    private static final int SERVICE_SIZE = 2;
+
+    /** Every node keeps connections to every other, so their number has a limit of its own. */
+    public static final int MAX_NODES = 1_000;
+
+    private final NodeSettings settings;
+    private final ErrorCollector mistakes;
+    private final List<RawService> services = new ArrayList<>();
+    private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
+    private final UniqueNames nodeNames;
+    private final ServiceOverlapCheck places;
+    private final CheckMemoryLimit checkMemory;
+    private Values defaults = Values.NONE;
+    private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
+    private boolean discovers;
+    private int size;
+    private boolean allowShrink;
+
+    /**
+     * Begins an empty registry.
+     *
+     * @param settings this node's name and the fallback defaults of checks
+     */
+    public RegistryAssembler(NodeSettings settings, ErrorCollector mistakes) {
+        this.settings = settings;
+        this.mistakes = mistakes;
+        this.nodeNames = new UniqueNames("duplicate node", mistakes);
+        this.places = new ServiceOverlapCheck(mistakes);
+        this.checkMemory = new CheckMemoryLimit(mistakes);
+    }
+
+    public void add(RawRegistry file) {
+        defaults = file.keys().get(RegistrySchema.DEFAULTS).orElse(defaults);
+        discovered = file.keys().get(RegistrySchema.DISCOVERY).orElse(discovered);
+        discovers |= file.keys().has(RegistrySchema.DISCOVERY);
+        allowShrink |= file.keys().value(RegistrySchema.ALLOW_SHRINK);
+        file.keys().list(RegistrySchema.NODES).forEach(row -> {
+            if (nodeNames.claim(NodeLookup.lower(row.name().value()), row.name())) {
+                NodeName name = new NodeName(row.name().value());
+                nodes.put(
+                        name,
+                        new Node(
+                                name,
+                                row.value().get(RegistrySchema.ADDRESS),
+                                row.value().list(MaintenanceSchema.KEY)));
+                if (nodes.size() == MAX_NODES + 1) {
+                    mistakes.add(
+                            row.name(),
+                            "more than " + MAX_NODES + " nodes, expected fewer; divide them into several groups");
+                }
+            }
+        });
+        for (RawService service : file.services()) {
+            size += SERVICE_SIZE + service.keys().list(ServiceSchema.BACKENDS).size();
+            if (isTooLarge()) {
+                mistakes.add(
+                        service.name(),
+                        "services.yaml is too large from here on, expected at most " + LARGEST
+                                + " backends in all its files, where each service counts as " + SERVICE_SIZE
+                                + " more; divide the services among several groups of nodes");
+                services.clear();
+                return;
+            }
+            services.add(service);
+        }
+    }
+
+    /**
+     * Returns whether the registry has exceeded its size limit. That was reported, and no more files should be read.
+     */
+    public boolean isTooLarge() {
+        return size > LARGEST;
+    }
+
+    /**
+     * Makes the registry of all files that were added.
+     *
+     * @param shared may replace a finished service by an equal one
+     */
+    public Registry build(String version, UnaryOperator<Service> shared) {
+        places.claim(services);
+        DependencyCheck.check(services, mistakes);
+        MachineAddresses machine = MachineAddresses.read();
+        NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
+        ProxyLoopCheck binds = ProxyLoopCheck.here(settings, machine::has);
+        Map<ServiceName, Service> built = new LinkedHashMap<>();
+        for (Section section : Section.values()) {
+            services.stream()
+                    .filter(service ->
+                            service.section() == section && service.keys().has(ServiceSchema.BACKENDS))
+                    .takeWhile(_ -> !checkMemory.isExhausted())
+                    .forEach(service -> build(service, lookup, built)
+                            .map(made -> made.withPortConflicts(binds.among(made)))
+                            .ifPresent(made -> {
+                                SiteSchema.verify(made, service.keys(), mistakes);
+                                places.agree(made, service.name());
+                                built.putIfAbsent(made.name(), shared.apply(made));
+                            }));
+        }
+        Check.Schedule schedule = RegistrySchema.inherited(defaults, Section.HTTP)
+                .common(settings.healthChecks().schedule(), lookup::addressOf)
+                .schedule();
+        return new Registry(
+                version,
+                nodes,
+                built,
+                allowShrink,
+                new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
+                NodeForwardingConfig.NONE,
+                entries(lookup));
+    }
+
+    public boolean followsHaproxy() {
+        return settings.haproxy().followed();
+    }
+
+    private Map<String, FollowedBackendOverride> entries(NodeLookup lookup) {
+        FollowedBackendOverrides entries = new FollowedBackendOverrides(followsHaproxy(), mistakes);
+        services.stream()
+                .filter(entries::accepts)
+                .takeWhile(_ -> !checkMemory.isExhausted())
+                .forEach(service -> entries.add(service, check(service, lookup), lookup));
+        return entries.all();
+    }
+
+    /** Returns the settings of the hosts whose backends come from container labels. */
+    private Map<String, DiscoveredHostSettings> hosts(NodeLookup lookup) {
+        DiscoveredHostEntries hosts = new DiscoveredHostEntries(
+                discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, mistakes);
+        services.stream()
+                .filter(service -> DiscoveredHostEntries.has(service) && !followsHaproxy())
+                .takeWhile(_ -> !checkMemory.isExhausted())
+                .forEach(service -> hosts.add(
+                        service, service.keys().located(ServiceSchema.CHECK).map(own -> check(service, lookup))));
+        return hosts.all();
+    }
+
+    private List<String> directHosts() {
+        return services.stream()
+                .flatMap(service -> service.keys().list(ServiceSchema.BACKENDS).stream())
+                .map(Located::value)
+                .filter(backend -> backend.url().isEmpty())
+                .map(backend -> backend.endpoint().host())
+                .toList();
+    }
+
+    private Optional<Service> build(RawService service, NodeLookup lookup, Map<ServiceName, Service> earlier) {
+
+        return service.readsOf().isEmpty()
+                ? Optional.of(build(service, lookup))
+                : new PrimarySettingsResolver(lookup, mistakes)
+                        .readPool(
+                                service,
+                                service.readsOf().flatMap(of -> Optional.ofNullable(earlier.get(of.service()))));
+    }
+
+    private Service build(RawService service, NodeLookup lookup) {
+        Values keys = service.keys();
+        Check check = check(service, lookup);
+        WireProtocol wire = WireProtocolSchema.of(service, check);
+        UpstreamTls tls = WireProtocolSchema.tls(service, check, wire);
+        UniqueNames endpoints = new UniqueNames("duplicate backend", mistakes);
+        List<Backend> backends = new ArrayList<>();
+        for (Located<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
+            Endpoint at = written.value().endpoint();
+            if (endpoints.claim(
+                    new Endpoint(NodeLookup.lower(at.host()), at.port()),
+                    new Located<>(at, written.place(), written.path()))) {
+                backends.add(
+                        backend(new BackendId(service.name().value(), at), written.value(), tls, check, wire, lookup));
+            }
+        }
+        return new Service(
+                service.name().value(),
+                service.section(),
+                keys.list(ServiceSchema.ALIASES).stream().map(Located::value).toList(),
+                service.boundPort(),
+                keys.value(ServiceSchema.BALANCE),
+                keys.get(ServiceSchema.CACHE),
+                new PrimarySettingsResolver(lookup, mistakes).source(keys, check, backends),
+                keys.list(ServiceSchema.DEPENDS_ON).stream().map(Located::value).toList(),
+                keys.list(MaintenanceSchema.KEY),
+                backends,
+                Optional.empty(),
+                List.of(),
+                keys.get(ServiceSchema.MIDDLEWARES),
+                Optional.empty(),
+                SiteSchema.of(keys, lookup),
+                ReplicaMode.UNSAID,
+                Optional.empty(),
+                keys.has(ServiceSchema.BALANCE),
+                keys.get(ServiceSchema.STANDBYS));
+    }
+
+    private Check check(RawService service, NodeLookup lookup) {
+        RawCheck own = service.keys().get(ServiceSchema.CHECK).orElse(RawCheck.NOTHING);
+        RawCheck all = RegistrySchema.inherited(defaults, service.section()).under(own);
+        CheckKind kind = all.kind().orElse(CheckKinds.of(service.section()));
+        if (own.kind().isEmpty()) {
+            own.refuseUnfit(kind, mistakes);
+        }
+        if (all.parts().isEmpty()) {
+            return single(all, kind, service, lookup);
+        }
+        RawCheck.Parts several = all.parts().get();
+        List<Check> parts = several.checks().stream()
+                .map(part -> part(all.ground(kind), part, service, lookup))
+                .toList();
+        Check.Common common = all.common(settings.healthChecks().schedule(), lookup::addressOf);
+        Duration timeout = parts.stream()
+                .map(part -> part.schedule().timeout())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return new Check.Several(
+                new Check.Common(
+                        new Check.Schedule(common.schedule().interval(), timeout), common.address(), common.port()),
+                several.mode(),
+                parts);
+    }
+
+    private Check part(RawCheck ground, RawCheck written, RawService service, NodeLookup lookup) {
+        RawCheck whole = ground.under(written);
+        CheckKind kind = whole.kind().orElseThrow();
+        if (written.kind().isEmpty()) {
+            written.refuseUnfit(kind, mistakes);
+        }
+        return single(whole, kind, service, lookup);
+    }
+
+    private Check single(RawCheck check, CheckKind kind, RawService service, NodeLookup lookup) {
+        Check made =
+                check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, mistakes);
+        checkMemory.add(service, made);
+        return made;
+    }
+
+    private static Backend backend(
+            BackendId id, RawBackend written, UpstreamTls tls, Check check, WireProtocol wire, NodeLookup lookup) {
+        String host = id.endpoint().host();
+        NodeName node = written.url().isPresent() ? lookup.nodeOfUrl(host) : lookup.nodeOf(host);
+        Endpoint address = new Endpoint(lookup.addressOf(host), id.endpoint().port());
+        return new Backend(id, node, address, lookup.isSelf(node), written.weight(), written.url(), tls, check, wire);
+    }
+}

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+
+/**
+ * The containers behind some routers of one node's Traefik: a single container, or several replicas. Several of
+ * Outrider's services may lead to them, and these come and go together.
+ *
+ * @param name the name of its service in Traefik, without the provider
+ * @param routers the routers that lead to it, with their provider
+ * @param services the services by which visitors reach it
+ */
+public record DiscoveredApplication(String name, List<String> routers, List<String> services) {
+    private record Parts(TreeSet<String> routers, TreeSet<String> services) {}
+
+    /** Returns the applications behind the routes that a node offers. Pure. */
+    public static List<DiscoveredApplication> of(NodeOffers offers, NodeName node, Registry running) {
+        TreeMap<String, Parts> all = new TreeMap<>();
+        for (OfferedRoute route : offers.routes()) {
+            running.services().values().stream()
+                    .filter(service -> isServedBy(service, route, node))
+                    .forEach(service -> {
+                        Parts parts = all.computeIfAbsent(
+                                route.service(), first -> new Parts(new TreeSet<>(), new TreeSet<>()));
+                        parts.routers().add(route.router());
+                        parts.services().add(service.name().value());
+                    });
+        }
+        List<DiscoveredApplication> applications = new ArrayList<>();
+        all.forEach((name, parts) ->
+                applications.add(new DiscoveredApplication(name, List.copyOf(parts.routers()), List.copyOf(parts.services()))));
+        return applications;
+    }
+
+    private static boolean isServedBy(Service service, OfferedRoute route, NodeName node) {
+        return service.route()
+                        .filter(shared -> shared.host().equals(route.host())
+                                && shared.rule().equals(route.rule()))
+                        .isPresent()
+                && service.backends().stream()
+                        .anyMatch(backend -> backend.node().equals(node));
+    }
+}

@@ -1,0 +1,158 @@
+package org.bolabaden.outrider.fleet.discovery;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Registry;
+import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeAddresses;
+import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.LocalOnlyRules;
+import org.bolabaden.outrider.fleet.discovery.own.NodePublicEntryPoints;
+import org.bolabaden.outrider.fleet.discovery.own.PassthroughSharingRules;
+import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughPeers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelays;
+import org.bolabaden.outrider.fleet.discovery.services.TcpRouterHosts;
+import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
+import org.bolabaden.outrider.fleet.ownership.NameOwners;
+import org.bolabaden.outrider.fleet.traefik.LinkTestRouters;
+import org.bolabaden.outrider.support.names.ClaimedHost;
+import org.bolabaden.outrider.support.names.Endpoint;
+import org.bolabaden.outrider.support.names.HostResolver;
+
+/** Gives the decision on passed names what discovery knows of this node's Traefik and of the fleet. Pure. */
+public final class PassthroughInputAdapter {
+
+    private PassthroughInputAdapter() {}
+
+    /**
+     * Works out which names this node's Traefik offers for passing through.
+     *
+     * @param resolved the addresses of the nodes that are given by name
+     */
+    public static LocalSniClaims own(
+            TraefikPollResult traefik, Configuration files, Map<String, List<InetAddress>> resolved) {
+        Registry registry = files.registry();
+        NodeSettings settings = files.settings();
+        PassthroughSharingRules policy = new PassthroughSharingRules(
+                new LocalOnlyRules(registry.nameOf(settings.node()), registry.discovery(), traefik.config()),
+                new NameOwners(registry, DeadAndRenamedNodes.ALL_ALIVE),
+                NodeAddresses.of(settings, registry, resolved),
+                LinkTestRouters.canBeWritten(settings.templates()));
+        Optional<String> visitors = NodePublicEntryPoints.find(
+                        traefik.edge(), settings.traefik(), traefik.config().entryPoints())
+                .names()
+                .secure();
+        return new LocalSniClaims(traefik.config(), traefik.version(), visitors, policy);
+    }
+
+    /** Describes the other nodes, as far as passing connections through needs it. */
+    public static PassthroughPeers fleet(Configuration files, HopSelector fleet, PassthroughOutages outages) {
+        Set<String> claimed = fleet.offers().values().stream()
+                .flatMap(PassthroughInputAdapter::claimedHosts)
+                .collect(Collectors.toSet());
+        Map<NodeName, PassthroughPeers.Peer> peers = new TreeMap<>();
+        fleet.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, fleet.known())));
+        HaproxyRelays relays = relayPort(files.settings(), fleet)
+                .map(port -> HaproxyRelays.of(
+                        outages.holdings(),
+                        fleet.self(),
+                        peers,
+                        port,
+                        !fleet.known().through().isEmpty()))
+                .orElse(HaproxyRelays.NONE);
+        peers.remove(fleet.self());
+        NameOwners owners = new NameOwners(files.registry(), DeadAndRenamedNodes.ALL_ALIVE);
+        Map<NodeName, Set<String>> refused = new TreeMap<>();
+        fleet.offers()
+                .forEach((node, nodeOffers) -> refused.put(
+                        node,
+                        claimedHosts(nodeOffers)
+                                .filter(host -> owners.whyNot(host, node).isPresent())
+                                .collect(Collectors.toSet())));
+        return new PassthroughPeers(
+                        fleet.self(),
+                        fleet.nodes().peers().keySet(),
+                        peers,
+                        refused,
+                        fleet.nodes().ofAll(),
+                        outages)
+                .with(relays);
+    }
+
+    /** Relays need a Traefik that shares HAProxy's loopback, and the socket by which sessions are ended. */
+    private static Optional<Integer> relayPort(NodeSettings settings, HopSelector fleet) {
+        return settings.discovery()
+                .map(DiscoverySettings::hopBind)
+                .filter(bind -> bind.host().startsWith("127.")
+                        && settings.haproxy().socket().isPresent()
+                        && !fleet.targets().isEmpty())
+                .map(Endpoint::port);
+    }
+
+    private static Stream<String> claimedHosts(NodeOffers nodeOffers) {
+        return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
+    }
+
+    private static PassthroughPeers.Peer peer(NodeOffers nodeOffers, Set<String> claimed, KnownHops known) {
+        Endpoint edge = Endpoint.of(nodeOffers.edge());
+        return new PassthroughPeers.Peer(
+                NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()
+                        .findFirst()
+                        .map(address -> new Endpoint(HostResolver.text(address), edge.port())),
+                nodeOffers.passed(),
+                httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
+                nodeOffers.facts().map(facts -> facts.entryPoints().toString()).orElse(""),
+                nodeOffers.facts().filter(TraefikEdgeSettings::quiet).isPresent());
+    }
+
+    /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
+    private static Stream<String> httpsHosts(NodeOffers nodeOffers) {
+        return Stream.concat(
+                        nodeOffers.routes().stream()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(OfferedRoute::host),
+                        nodeOffers.home().stream()
+                                .filter(TcpRouterHosts::servesHttps)
+                                .map(NodeOffers.HomeRouter::host))
+                .map(ClaimedHost::text);
+    }
+
+    /**
+     * Returns the routers that no other node serves: the HTTP routers of the list that are not passed through, and the
+     * TCP and UDP routers that are not.
+     */
+    public static List<LocalOnlyRouter> home(List<LocalOnlyRouter> byHttp, PassthroughRouting through) {
+        return Stream.concat(
+                        byHttp.stream().filter(one -> !through.hasJudged(one.router()) || isPlain(one)),
+                        through.kept().stream()
+                                .map(one -> new LocalOnlyRouter(
+                                        one.router(), one.rule(), one.reason(), List.of(), List.of())))
+                .toList();
+    }
+
+    /**
+     * Returns true for a router at the plain HTTP entry point. Traefik splits a router by entry point, and only the
+     * parts with TLS are passed through.
+     */
+    private static boolean isPlain(LocalOnlyRouter router) {
+        return router.forPeers().stream().anyMatch(part -> part.schemes().contains(EdgeScheme.HTTP));
+    }
+}

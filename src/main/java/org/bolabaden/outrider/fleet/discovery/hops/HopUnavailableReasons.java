@@ -1,0 +1,144 @@
+package org.bolabaden.outrider.fleet.discovery.hops;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.values.AddressRange;
+import org.bolabaden.outrider.fleet.discovery.links.HopProbeResult;
+import org.bolabaden.outrider.fleet.discovery.links.NodeEntryPoint;
+import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
+import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
+import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
+
+/** Says why a route cannot take the hop by headers or the PROXY hop, and what would mend that. Pure. */
+public record HopUnavailableReasons(HopSelector choices) {
+    private static final String END_MASQUERADING =
+            "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
+                    + " (docs/own-proxies.md#masquerading); never trust the gateway's address, since outside clients can have it too";
+
+    /**
+     * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
+     * remedies; empty if it does.
+     */
+    public Optional<String> whyNotByHeaders(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
+        if (needs.exactEntryPoint()
+                && choices.proof(entryPoint)
+                        .filter(HopProbeResult::atEntryPoint)
+                        .isEmpty()) {
+            return Optional.of(atOtherEntryPoint(choices.entered(entryPoint)));
+        }
+        return unmet(entryPoint, needs)
+                .map(why -> why + ". It needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint))
+                        + HeaderHopPolicy.orHarmless(needs));
+    }
+
+    /** Returns why a pattern of hosts does not reach that entry point. By headers, all its names would share one certificate check. */
+    public String ofPattern(NodeEntryPoint entryPoint) {
+        return "a host pattern needs the PROXY hop, and " + whyNoProxy(choices.entered(entryPoint));
+    }
+
+    private Optional<String> unmet(NodeEntryPoint entryPoint, HeaderHopRequirements needs) {
+        TraefikEdgeSettings.OfEntryPoint here = choices.ownSettings(entryPoint.scheme());
+        if (needs.excused()) {
+            return Optional.empty();
+        }
+        if (needs.level() == HeaderHopRequirements.Level.ADDRESS) {
+            return Optional.of(needs.cause());
+        }
+        if (!here.guards().containsAll(needs.repeated())) {
+            return Optional.of("the entry point of " + entryPoint.node()
+                    + " has a middleware that may depend on the client's address,"
+                    + " and this node's entry point does not have the same middleware");
+        }
+        return needs.level() == HeaderHopRequirements.Level.FORWARDED
+                ? untrusted(entryPoint, here).map(why -> needs.cause() + ", but " + why)
+                : Optional.empty();
+    }
+
+    /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
+    private Optional<String> untrusted(NodeEntryPoint entryPoint, TraefikEdgeSettings.OfEntryPoint here) {
+        if (choices.proof(entryPoint).filter(HopProbeResult::asNode).isEmpty()) {
+            return Optional.of(
+                    "no probe has confirmed that " + entryPoint.node() + " sees this node's real source address");
+        }
+        NodeEntryPoint first = choices.entered(entryPoint);
+        if (!first.equals(entryPoint)
+                && !choices.nodes()
+                        .areAllIn(choices.settingsOf(first)
+                                .orElse(TraefikEdgeSettings.OfEntryPoint.UNKNOWN)
+                                .trusted())) {
+            return Optional.of("its requests are relayed through " + first.node()
+                    + ", which does not trust X-Forwarded-For from the nodes");
+        }
+        List<String> believed = Stream.concat(
+                        choices.offersOf(entryPoint).factsAt(entryPoint.scheme()).stream()
+                                .flatMap(there -> there.trusted().stream()),
+                        choices.nodes().ofAll().stream())
+                .toList();
+        return here.trusted().stream()
+                .filter(range -> AddressRange.parse(range)
+                        .filter(parsed -> parsed.isWithin(believed))
+                        .isEmpty())
+                .findFirst()
+                .map(range ->
+                        "this node trusts X-Forwarded-For from " + range + ", and " + entryPoint.node() + " does not");
+    }
+
+    private String atOtherEntryPoint(NodeEntryPoint entryPoint) {
+        return choices.proof(entryPoint).isEmpty()
+                ? "forwarding to " + entryPoint.node() + " has not passed a probe yet"
+                : choices.edge(entryPoint).orElseThrow() + " does not lead to the entry point " + entryPoint(entryPoint)
+                        + " of "
+                        + entryPoint.node()
+                        + ", where its clients arrive; publish that entry point at the node's address, or correct discovery.edge there";
+    }
+
+    String whyNoProxy(NodeEntryPoint entryPoint) {
+        if (choices.offersOf(entryPoint)
+                .facts()
+                .filter(TraefikEdgeSettings::provable)
+                .isEmpty()) {
+            return entryPoint.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
+        }
+        if (choices.masquerades(entryPoint)) {
+            return masquerading(entryPoint);
+        }
+        if (!choices.carries()) {
+            return "this node needs a HAProxy with builtin:haproxy-tcp and haproxy.socket in watcher.yaml, and entry points without"
+                    + " proxyProtocol.insecure and notAppendXForwardedFor";
+        }
+        if (choices.takesProxy(entryPoint)) {
+            return choices.known()
+                    .faults()
+                    .getOrDefault(entryPoint, "forwarding through HAProxy has not passed a probe yet");
+        }
+        return choices.wantsProxy(entryPoint)
+                        && choices.proof(entryPoint)
+                                .filter(HopProbeResult::atEntryPoint)
+                                .isEmpty()
+                ? atOtherEntryPoint(entryPoint)
+                : entryPoint.node() + " does not accept the PROXY protocol from this node; give its Traefik "
+                        + proxyLine(entryPoint(entryPoint));
+    }
+
+    /** Returns Traefik's command-line option that lets an entry point take the PROXY hop. */
+    String proxyLine(String entryPoint) {
+        return "--entryPoints." + entryPoint + ".proxyProtocol.trustedIPs="
+                + String.join(",", choices.nodes().ofAll());
+    }
+
+    String masquerading(NodeEntryPoint entryPoint) {
+        return entryPoint.node()
+                + " sees this node at a different address from the one in services.yaml, as happens when Docker's"
+                + " gateway masquerades, so its applications see that address for every client of this node; on "
+                + entryPoint.node()
+                + ", " + END_MASQUERADING;
+    }
+
+    private String entryPoint(NodeEntryPoint entryPoint) {
+        return choices.offersOf(entryPoint)
+                .entryPoints()
+                .of(entryPoint.scheme())
+                .orElse("");
+    }
+}

@@ -1,0 +1,179 @@
+package org.bolabaden.outrider.fleet.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition.Kind;
+import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
+
+/** Finds the containers that come and go, from Docker's events and successive lists. It knows them by name. Not thread-safe. */
+final class ContainerTransitionTracker {
+
+    private static final Pattern SERVICE = Pattern.compile("traefik\\.http\\.services\\.([^.]+)\\..*");
+
+    /** How long Docker's list may lag behind its events. */
+    private static final Duration LAG = Duration.ofSeconds(5);
+
+    private final Map<String, ContainerInTransition> changes = new TreeMap<>();
+    private final Map<String, Exit> unlistedExits = new HashMap<>();
+    private final Set<String> stoppedOnPurpose = new HashSet<>();
+    private Map<String, Running> running = new HashMap<>();
+    private boolean listedBefore;
+
+    private record Exit(String id, int code, Instant at) {}
+
+    private record Running(String id, Container container, Set<String> addresses) {
+
+        static Running of(JsonNode listed) {
+            return new Running(
+                    listed.path("Id").asText(),
+                    ContainerListParser.container(listed),
+                    listed.at("/NetworkSettings/Networks")
+                            .valueStream()
+                            .map(network -> network.path("IPAddress").asText())
+                            .filter(address -> !address.isEmpty())
+                            .collect(Collectors.toSet()));
+        }
+
+        boolean isReady() {
+            return container.health() == Container.Health.READY;
+        }
+
+        ContainerInTransition change(Kind kind, Instant now) {
+            boolean hidden = container.label("traefik.enable").orElse("").equalsIgnoreCase("false");
+            Set<String> services = container.labels().keySet().stream()
+                    .map(label -> SERVICE.matcher(label.toLowerCase(Locale.ROOT)))
+                    .filter(Matcher::matches)
+                    .map(label -> label.group(1) + "@" + LabelAdapter.PROVIDER)
+                    .collect(Collectors.toSet());
+            return new ContainerInTransition(
+                    kind,
+                    now,
+                    OutriderLabels.requests(container).collect(Collectors.toSet()),
+                    hidden ? Set.of() : services,
+                    addresses);
+        }
+    }
+
+    /** Records that the container has got its signal to stop. */
+    void signalled(String name, Instant now) {
+        stoppedOnPurpose.add(name);
+        Optional.ofNullable(running.get(name)).ifPresent(one -> changes.put(name, one.change(Kind.STOPPING, now)));
+    }
+
+    /** Records the container's end. Returns true if the last list has it as running. */
+    boolean died(String name, int code, Instant now) {
+        Running was = running.get(name);
+        if (was != null) {
+            unlistedExits.put(name, new Exit(was.id(), code, now));
+        }
+        return was != null;
+    }
+
+    /** Records the container's start. Returns true if the last list does not have it as running. */
+    boolean started(String name) {
+        unlistedExits.remove(name);
+        stoppedOnPurpose.remove(name);
+        if (is(name, Kind.STOPPING)) {
+            changes.remove(name);
+            running.remove(name);
+        }
+        return !running.containsKey(name);
+    }
+
+    /** Writes the ends that events have told into the list. Docker 20.10 sends {@code die} while it still lists the container as running. */
+    void correct(JsonNode list, Instant now) {
+        Map<String, Exit> told = Map.copyOf(unlistedExits);
+        unlistedExits.clear();
+        for (JsonNode listed : list) {
+            String name = ContainerListParser.name(listed);
+            Exit exit = told.get(name);
+            if (exit != null
+                    && now.isBefore(exit.at().plus(LAG))
+                    && exit.id().equals(listed.path("Id").asText())
+                    && listed.path("State").asText().equals("running")
+                    && listed instanceof ObjectNode entry) {
+                entry.put("State", "exited").put("Status", "Exited (" + exit.code() + ")");
+                unlistedExits.put(name, exit);
+            }
+        }
+    }
+
+    /** Compares Docker's list of all containers with the last one. The containers of the first list do not count as new. */
+    void listed(JsonNode list, Instant now) {
+        Map<String, Running> before = running;
+        running = new HashMap<>();
+        list.valueStream()
+                .filter(ContainerState::isRunning)
+                .forEach(one -> running.put(ContainerListParser.name(one), Running.of(one)));
+        stoppedOnPurpose.retainAll(
+                list.valueStream().map(ContainerListParser::name).collect(Collectors.toSet()));
+        List.copyOf(changes.keySet()).forEach(name -> update(name, now));
+        running.forEach((name, one) -> {
+            Running was = before.get(name);
+            boolean known = was != null && was.id().equals(one.id()) && (was.isReady() || is(name, Kind.STOPPING));
+            if (one.isReady() && !known) {
+                begin(name, one, now);
+            }
+        });
+        listedBefore = true;
+    }
+
+    private void update(String name, Instant now) {
+        Running one = running.get(name);
+        if (one != null && is(name, Kind.STOPPING) && !isStopping(name, now)) {
+            stoppedOnPurpose.remove(name);
+        }
+        boolean ready = one != null && one.isReady();
+        changes.computeIfPresent(name, (_, change) -> switch (change.kind()) {
+            case STOPPING -> one == null ? change.then(Kind.ENDED, now) : change;
+            case ONE_OFF -> ready ? change : change.then(Kind.ENDED, now);
+            case STARTED -> ready ? change : null;
+            case ENDED -> change;
+        });
+        changes.computeIfPresent(name, (_, change) -> change.isOver(now) ? null : change);
+    }
+
+    private void begin(String name, Running one, Instant now) {
+        // Docker gives a free address to the next container.
+        changes.values()
+                .removeIf(old -> old.kind() == Kind.ENDED && !Collections.disjoint(old.addresses(), one.addresses()));
+        if (one.container().isOneOff()) {
+            changes.put(name, one.change(Kind.ONE_OFF, now));
+        } else if (listedBefore) {
+            changes.put(name, one.change(Kind.STARTED, now));
+        }
+    }
+
+    private boolean is(String name, Kind kind) {
+        ContainerInTransition change = changes.get(name);
+        return change != null && change.kind() == kind;
+    }
+
+    boolean isStopping(String name, Instant now) {
+        ContainerInTransition change = changes.get(name);
+        return change != null && change.kind() == Kind.STOPPING && !change.isOver(now);
+    }
+
+    /** Returns true if the container has got a signal to stop since its start. Many programs then exit with an error. */
+    boolean wasStopped(String name) {
+        return stoppedOnPurpose.contains(name);
+    }
+
+    List<ContainerInTransition> all() {
+        return List.copyOf(changes.values());
+    }
+}

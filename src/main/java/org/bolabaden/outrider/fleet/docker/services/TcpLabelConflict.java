@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.fleet.docker.services;
+
+import java.time.Instant;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+
+/** Running containers whose label {@code outrider.tcp} asks for a port or a name that they do not get. */
+public sealed interface TcpLabelConflict {
+    /** Returns the cause for the verdict. */
+    Cause cause(Instant now);
+
+    /** A program on this node listens at the port, so only the other nodes serve the service. */
+    record ByProgram(String service, int port) implements TcpLabelConflict {
+        @Override
+        public Cause cause(Instant now) {
+            return Cause.ofService(
+                    CauseKind.HELD_PORT,
+                    service,
+                    service + " is not served on this node",
+                    "port " + port
+                            + " is in use by another program on this node, and stays reserved for that program while it is stopped",
+                    "Stop the program that 'sudo ss -ltnp sport = :" + port
+                            + "' names and run 'outrider render --force', or choose another port in outrider.tcp.",
+                    now);
+        }
+    }
+
+    /**
+     * Another service has the port or the name, so no node serves the containers.
+     *
+     * @param containers their name, project and nodes
+     */
+    record ByService(String containers, int port, String reason) implements TcpLabelConflict {
+        @Override
+        public Cause cause(Instant now) {
+            return Cause.ofConfiguration(
+                    CauseKind.TAKEN_PORT,
+                    containers + " " + port,
+                    containers + " is not served at port " + port,
+                    reason,
+                    "Give it another name or port (outrider.tcp=OTHER_PORT:ITS_PORT). If it is a copy, give both Compose projects the same 'name:'.",
+                    now);
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
+import org.bolabaden.outrider.fleet.discovery.links.NodeLinkReport;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFacts;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.health.drain.Drains;
+
+/**
+ * Everything that the routing of this node depends on, at one moment. Immutable. A source only replaces its part.
+ *
+ * @param files the configuration in the user's files
+ * @param drains the drains in force, from all nodes
+ * @param recovering true during a {@link StateLossRecovery}
+ * @param checked what this node's checks say of the copies that take turns
+ */
+public record FleetRoutingInput(
+        Configuration files,
+        OwnNode own,
+        LatestPeerReports peers,
+        LinkFacts links,
+        PassthroughFacts passing,
+        Drains drains,
+        Instant now,
+        boolean recovering,
+        Map<CopyEligibility.Of, CopyEligibility> checked) {
+
+    /** Creates the facts of a node that has its state, or has never had any. */
+    public FleetRoutingInput(
+            Configuration files,
+            OwnNode own,
+            LatestPeerReports peers,
+            LinkFacts links,
+            PassthroughFacts passing,
+            Drains drains,
+            Instant now) {
+        this(files, own, peers, links, passing, drains, now, false, Map.of());
+    }
+
+    /**
+     * What runs on this node.
+     *
+     * @param traefik the last reading of its Traefik; empty if this process has none
+     * @param docker its containers with Outrider's own labels; empty if Docker has not answered this process
+     * @param freePorts the ports that such labels ask for, and at which no program listens where HAProxy would
+     * @param authorities the certificates of {@code discovery.ca_file} as PEM text
+     * @param authoritiesCopied false while HAProxy's copy of these certificates cannot be written
+     * @param relayPort the port at which this node answers the other nodes' HTTP-01 challenges; empty if it does not
+     */
+    public record OwnNode(
+            Optional<TraefikPollResult> traefik,
+            Optional<NodeContainers> docker,
+            Set<Integer> freePorts,
+            String authorities,
+            boolean authoritiesCopied,
+            OptionalInt relayPort) {
+
+        /** Returns the facts of a node on which nothing was read yet. */
+        public static OwnNode unread(String authorities) {
+            return new OwnNode(Optional.empty(), Optional.empty(), Set.of(), authorities, true, OptionalInt.empty());
+        }
+    }
+
+    /**
+     * What this node's own connections show of the other nodes.
+     *
+     * @param hops the nodes' addresses, and the results of the hop tests
+     * @param links the nodes that are not reached directly
+     * @param dead the dead nodes, each with the time at which it was last known to be alive
+     */
+    public record LinkFacts(KnownHops hops, NodeLinkReport links, Map<NodeName, Instant> dead) {}
+}

@@ -1,0 +1,265 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.TraefikVersion;
+import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelay;
+import org.bolabaden.outrider.fleet.discovery.hops.FleetLinks;
+import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
+import org.bolabaden.outrider.fleet.discovery.links.EdgeWatcher;
+import org.bolabaden.outrider.fleet.discovery.own.DrainedContainers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFactSource;
+import org.bolabaden.outrider.fleet.docker.DockerStage;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.PublishedService;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.holder.HolderLedger;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
+import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
+import org.bolabaden.outrider.fleet.traefik.TraefikApi;
+import org.bolabaden.outrider.fleet.traefik.TraefikPoller;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/** The sources of the {@link FleetRoutingInput}. Each has its own thread, and only replaces its part. */
+final class FleetRoutingInputSources implements AutoCloseable {
+
+    private final RoutingStage.Inputs inputs;
+    private final InstantSource clock;
+    private final NodeCaCertificates authorities = new NodeCaCertificates();
+    private final ChallengeRelay relay;
+
+    final RenderedHaproxyFile rendered;
+    final BindablePorts ports;
+    private final StateLossRecovery recovery;
+    private final Deadline waitForRecords = Deadline.after(HolderLedger.LONGEST_WAIT);
+    final TraefikPoller poller;
+    final DockerStage docker;
+    final FleetLinks links;
+    final PassthroughFactSource passing;
+    final DrainedContainers drained;
+
+    private volatile Optional<TraefikPollResult> traefik = Optional.empty();
+    private volatile OptionalInt relayPort = OptionalInt.empty();
+    private volatile Optional<String> relayFault = Optional.empty();
+
+    /**
+     * Restores what an earlier process knew, and asks nothing yet.
+     *
+     * @param routing supplies the last decision; it is not called before the sources start
+     * @param changed is run when a source has news, and must not block
+     * @param updates is told at once of the containers that are being replaced, since a decision may take seconds on a busy host
+     */
+    FleetRoutingInputSources(
+            RoutingStage.Inputs inputs,
+            SavedRouting saved,
+            Supplier<RoutingDecision> routing,
+            Runnable changed,
+            Consumer<Set<String>> updates,
+            EventSink events,
+            InstantSource clock) {
+        Path stateDirectory = inputs.stateDirectory();
+        this.inputs = inputs;
+        this.clock = clock;
+        this.relay = new ChallengeRelay(inputs.visitors());
+        NodeSettings settings = inputs.files().get().settings();
+        this.rendered =
+                settings.discovery().isPresent() ? RenderedHaproxyFile.read(settings) : RenderedHaproxyFile.NONE;
+        this.ports = new BindablePorts(saved.containers());
+        this.recovery = new StateLossRecovery(settings, saved);
+        this.links = new FleetLinks(
+                inputs.files(),
+                () -> routing.get().memory().offers.routes(),
+                stateDirectory,
+                new FleetLinks.Restored(
+                        saved.links(inputs.files().get()), saved.owners().dead(), rendered.hopKey()),
+                new EdgeWatcher(inputs.engine()),
+                changed,
+                events,
+                clock);
+        this.passing = new PassthroughFactSource(
+                stateDirectory, inputs.files().get().settings().templates(), links.edges(), changed, events);
+        this.drained = new DrainedContainers(() -> routing.get().running().registry(), inputs.drains());
+        this.poller = new TraefikPoller(
+                inputs.files(),
+                inputs.routers(),
+                inputs.snapshots(),
+                new Readings(changed),
+                links.edges().budgets().own(),
+                events);
+        this.docker = new DockerStage(
+                () -> {
+                    updates.accept(updates());
+                    changed.run();
+                },
+                poller::expectChange,
+                events,
+                clock);
+    }
+
+    private Set<String> updates() {
+        return docker.seen().map(seen -> seen.news().updates()).orElse(Set.of());
+    }
+
+    /** Takes what the poller reads, on the poller's thread. */
+    private final class Readings implements TraefikPoller.Discovering {
+
+        private final Runnable changed;
+
+        Readings(Runnable changed) {
+            this.changed = changed;
+        }
+
+        @Override
+        public void take(
+                TraefikConfig config,
+                Optional<TraefikVersion> version,
+                URI edge,
+                Configuration now,
+                BooleanSupplier tlsChallenge) {
+            long number = traefik.map(TraefikPollResult::number).orElse(0L) + 1;
+            traefik = Optional.of(TraefikPollResult.of(number, config, version, edge, now.settings(), tlsChallenge)
+                    .with(poller.userFiles()));
+            passing.read(config);
+            changed.run();
+        }
+
+        @Override
+        public boolean hearsDocker() {
+            return docker.isHeard();
+        }
+
+        @Override
+        public void ask(TraefikApi api) {
+            drained.look(api);
+            passing.ask(api);
+        }
+    }
+
+    /** Returns false while a fact may change that no source reports. */
+    boolean areAtRest() {
+        return !recovery.isUnderWay()
+                && relayFault.isEmpty()
+                && links.edges().budgets().slow().isEmpty();
+    }
+
+    /** Collects the present facts. It reads a file or two, and waits for no other program. */
+    FleetRoutingInput facts(RoutingCarryOver memory, Map<CopyEligibility.Of, CopyEligibility> checked) {
+        Configuration files = inputs.files().get();
+        LatestPeerReports peers = inputs.peers().get();
+        Optional<NodeContainers> containers = docker.seen();
+        FleetRoutingInput.OwnNode own = new FleetRoutingInput.OwnNode(
+                traefik,
+                containers,
+                freePorts(memory, peers, containers, files.settings()),
+                authorities.text(files.settings()),
+                inputs.authoritiesFault().get().isEmpty(),
+                relayPort);
+        return new FleetRoutingInput(
+                files,
+                own,
+                peers.with(peers.holders().overdue(waitForRecords.hasPassed())),
+                new FleetRoutingInput.LinkFacts(links.hops(), links.links(), links.dead()),
+                passing.facts(),
+                inputs.drains().get(),
+                clock.instant(),
+                recovery.isUnderWay(),
+                checked);
+    }
+
+    private Set<Integer> freePorts(
+            RoutingCarryOver memory, LatestPeerReports peers, Optional<NodeContainers> own, NodeSettings settings) {
+        Set<Integer> wanted = Stream.of(
+                        memory.offers.containers().values(),
+                        peers.containers().values(),
+                        own.map(NodeContainers::offers).stream().toList())
+                .flatMap(Collection::stream)
+                .flatMap(List::stream)
+                .map(PublishedService::port)
+                .filter(port -> port > 0 && !memory.ports.contains(port))
+                .collect(Collectors.toSet());
+        Set<Integer> free = ports.free(
+                wanted,
+                memory.ports,
+                settings.haproxy().tcpBind(),
+                port -> RenderedHaproxyFile.read(settings).binds(port));
+        return wanted.stream()
+                .filter(port -> free.contains(port) || (recovery.isUnderWay() && rendered.binds(port)))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Does what must be done before the decision's routers are written: it saves the leases, and opens the relay for challenges.
+     * Returns true if that has changed the facts.
+     */
+    boolean prepare(DiscoveredRouting decided) {
+        OptionalInt before = relayPort;
+        keepRelay(decided.challenges());
+        boolean saved = passing.follow(decided.passed());
+        boolean recovered =
+                recovery.endsWith(decided, () -> inputs.contact().get().silent().keySet());
+        if (recovered) {
+            passing.recall(decided.passed(), clock.instant());
+        }
+        return saved || recovered || !relayPort.equals(before);
+    }
+
+    private void keepRelay(ChallengeRelayStatus wanted) {
+        try {
+            if (wanted instanceof ChallengeRelayStatus.Relayed relayed) {
+                relayPort = OptionalInt.of(relay.open(relayed.api(), relayed.edges()));
+            } else if (wanted instanceof ChallengeRelayStatus.None) {
+                relay.close();
+                relayPort = OptionalInt.empty();
+            }
+            relayFault = Optional.empty();
+        } catch (IOException failed) {
+            relayFault = Optional.of("this node cannot answer the other nodes' HTTP-01 challenges: "
+                    + failed.getMessage()
+                    + "; expected Outrider to be able to listen at the address of api.listen");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns why the relay for challenges, or HAProxy's copy of the nodes' authorities, is missing. */
+    List<String> faults() {
+        NodeSettings settings = inputs.files().get().settings();
+        Optional<String> copy = NodeCaCertificates.isWanted(settings, links.hops())
+                        && authorities.text(settings).isEmpty()
+                ? Optional.of("discovery.ca_file cannot be read, or has no certificate")
+                : inputs.authoritiesFault().get();
+        return Stream.concat(
+                        relayFault.stream(),
+                        copy.stream()
+                                .map(why -> "there is no PROXY hop, since HAProxy cannot be given the CAs of the nodes'"
+                                        + " certificates: " + why))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        docker.close();
+        links.close();
+        passing.close();
+        relay.close();
+    }
+}

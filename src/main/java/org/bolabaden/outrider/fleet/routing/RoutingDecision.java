@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
+import org.bolabaden.outrider.fleet.docker.ContainerInTransition;
+import org.bolabaden.outrider.fleet.docker.ContainerStates;
+import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
+import org.bolabaden.outrider.plan.Planner;
+
+/**
+ * One decision of {@link FleetRouting}: who serves each name, and what this node has to write, tell and keep for that. Immutable.
+ *
+ * @param running the user's configuration, with a service for each name that containers' labels give to the fleet
+ * @param planned what the plan takes besides these services
+ * @param report what this node tells its peers
+ * @param discovered the details; empty if discovery is off
+ */
+public record RoutingDecision(
+        Configuration running,
+        PlannedRouting planned,
+        LocalRoutingReport report,
+        Optional<DiscoveredRouting> discovered,
+        RoutingCarryOver memory) {
+
+    Optional<DiscoveredState> state() {
+        return discovered.map(DiscoveredRouting::state);
+    }
+
+    /** Returns this node's containers that are coming or going. */
+    public List<ContainerInTransition> containerChanges() {
+        return discovered
+                .flatMap(now -> now.facts().own().docker())
+                .flatMap(NodeContainers::states)
+                .map(ContainerStates::changes)
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the part of this decision that the plan takes.
+     *
+     * @param removed true if the fleet has removed this node, which then gives up a floating address as a drained node does
+     */
+    public Planner.Routed forPlan(boolean removed) {
+        NodeSettings settings = running.settings();
+        return new Planner.Routed(running, drains -> {
+            boolean drained =
+                    removed || drains.ofNode(name -> running.registry().isSelf(name, settings.node()));
+            return planned.with(planned.files().withDrain(settings.stateDir(), drained));
+        });
+    }
+}

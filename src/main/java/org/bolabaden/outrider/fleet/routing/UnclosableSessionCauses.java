@@ -1,0 +1,80 @@
+package org.bolabaden.outrider.fleet.routing;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Configuration;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.ownership.PortOrName;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.bolabaden.outrider.support.cause.Condition;
+
+/** Tells of the {@code one-at-a-time} names with several copies whose connections this node cannot end when the turn passes. Pure. */
+record UnclosableSessionCauses(Configuration running, PassthroughRouting passed, ElectionOutcome holdings) {
+    Stream<Cause> causes(Instant now) {
+        return holdings.byPlace().entrySet().stream()
+                .filter(held -> held.getValue().copies().standsIn()
+                        && held.getValue().order().size() > 1)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .flatMap(place -> why(place).map(why -> cause(place, why, now)).stream())
+                .collect(Collectors.toMap(Cause::key, cause -> cause, (first, _) -> first, TreeMap::new))
+                .values()
+                .stream();
+    }
+
+    private Optional<String> why(PortOrName place) {
+        return switch (place.kind()) {
+            case PORT -> Optional.empty();
+            case PASSED -> SniName.of(place).flatMap(passed::whyLasting);
+            case SITE -> Optional.of("with outrider.http, the proxy connects straight to the copy's port");
+            case ROUTE ->
+                running.registry().services().values().stream()
+                        .filter(service -> service.copies().standsIn()
+                                && PortOrName.of(service).equals(place))
+                        .filter(service -> !service.route().orElseThrow().variants().stream()
+                                .allMatch(variant -> canEnd(service, variant)))
+                        .findFirst()
+                        .map(
+                                _ ->
+                                        "Outrider can end them only on the PROXY hop, which needs builtin:haproxy-tcp, haproxy.socket and all nodes in proxyProtocol.trustedIPs");
+        };
+    }
+
+    private boolean canEnd(Service service, EntryPointForwarding variant) {
+        return running.settings().haproxy().socket().isPresent()
+                && variant.hopKind() != EntryPointForwarding.HopKind.HEADERS
+                && running.registry()
+                        .forwarding()
+                        .listener()
+                        .filter(listener -> !service.hasLocal() || listener.leadsBack(variant))
+                        .isPresent();
+    }
+
+    private static Cause cause(PortOrName place, String why, Instant now) {
+        boolean tcp = place.kind() == PortOrName.Kind.PASSED;
+        return new Cause(
+                CauseKind.LASTING_SESSIONS,
+                place.host(),
+                Condition.WELL,
+                (tcp ? "connections to " : "WebSockets of ") + place.host() + " at this node can outlast a failover",
+                "",
+                why,
+                "Restart the former copy after a failover"
+                        + (tcp
+                                ? ", or give it a port with the label outrider.tcp."
+                                : place.isByOwnLabel() ? ", or give it a router with Traefik's labels." : "."),
+                now,
+                Cause.About.CONFIGURATION,
+                List.of());
+    }
+}

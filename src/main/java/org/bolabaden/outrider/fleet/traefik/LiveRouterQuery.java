@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.fleet.traefik;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.bolabaden.outrider.fleet.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.fleet.traefik.model.Router;
+import org.bolabaden.outrider.fleet.traefik.model.TraefikConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets another thread get all routers of the running Traefik, Outrider's own included. {@link TraefikPoller} owns
+ * the connection to the API, so its thread reads them at the end of a poll.
+ */
+public final class LiveRouterQuery {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final AtomicReference<@Nullable CompletableFuture<Optional<Reading>>> pendingRequest =
+            new AtomicReference<>();
+    private final Runnable wakePoller;
+
+    /** Traefik's HTTP and TCP routers, and how long Traefik took to list them. */
+    public record Reading(Collection<Router> routers, Collection<Router> tcp, Duration took) {}
+
+    LiveRouterQuery(Runnable wakePoller) {
+        this.wakePoller = wakePoller;
+    }
+
+    /**
+     * Blocks until the poller has read the routers; empty if the API does not answer. Only one thread may call this at
+     * a time.
+     */
+    public Optional<Reading> read() throws InterruptedException {
+        CompletableFuture<Optional<Reading>> answer = new CompletableFuture<>();
+        pendingRequest.set(answer);
+        wakePoller.run();
+        try {
+            return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** Reads the routers for the thread that waits in {@link #read}, if there is one. */
+    void answer(Optional<TraefikApi> api) {
+        CompletableFuture<Optional<Reading>> asked = pendingRequest.getAndSet(null);
+        if (asked != null) {
+            asked.complete(api.flatMap(LiveRouterQuery::list));
+        }
+    }
+
+    private static Optional<Reading> list(TraefikApi api) {
+        long began = System.nanoTime();
+        try {
+            ApiAdapter.Lists http = new ApiAdapter.Lists(api.list("http/routers"), List.of(), List.of());
+            ApiAdapter.Lists tcp = new ApiAdapter.Lists(api.list("tcp/routers"), List.of(), List.of());
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            TraefikConfig read = ApiAdapter.read(List.of(), http, tcp, Optional.empty());
+            return Optional.of(new Reading(
+                    read.http().routers().values(), read.tcp().routers().values(), took));
+        } catch (IOException silent) {
+            // Not reported here: TraefikPoller reports a failing API at its next poll.
+            return Optional.empty();
+        }
+    }
+}

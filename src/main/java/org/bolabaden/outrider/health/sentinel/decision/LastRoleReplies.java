@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.health.sentinel.decision;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
+import org.bolabaden.outrider.support.names.Endpoint;
+
+/**
+ * Each backend's last answer to {@code ROLE}. Immutable and pure.
+ *
+ * <p>The record knows how long it has listened without a break, so that no backend counts as silent for a time in which
+ * it was not asked. A clock that is set forward or back is such a break, and so is a pause of this process.
+ *
+ * @param listening when the last break ended
+ * @param at when the last signal arrived
+ */
+public record LastRoleReplies(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
+    // Several threads take the signals' times, so a step back this small does not mean that the clock was set.
+    private static final Duration OUT_OF_ORDER = Duration.ofMillis(10);
+    // A longer gap between signals is taken for a clock jump or a pause of this process, since a signal normally
+    // arrives at least every second.
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    // An answer is fresh for this long, since each backend is asked at least once a second.
+    private static final Duration FRESH = Duration.ofMillis(1_500);
+
+    public LastRoleReplies {
+        answers = Map.copyOf(answers);
+    }
+
+    /** A Redis server's answer to {@code ROLE}, and when that command was sent. */
+    record Answer(RedisRole role, Instant asked) {
+        private Answer shifted(Duration step) {
+            return new Answer(role, asked.plus(step));
+        }
+    }
+
+    static LastRoleReplies none(Instant now) {
+        return new LastRoleReplies(Map.of(), now, now);
+    }
+
+    /**
+     * Returns by how much all known times must be shifted for this signal so that their ages stay the same. A shift is
+     * needed when the clock was set, or when no signal arrived for a long time.
+     *
+     * @return zero if the signal's time is plausible
+     */
+    Duration step(SentinelUpdate signal) {
+        Duration since = Duration.between(at, signal.at());
+        return since.isNegative() || since.compareTo(LONGEST_PAUSE) > 0 ? since : Duration.ZERO;
+    }
+
+    /** Returns the roles after one more signal. */
+    LastRoleReplies after(SentinelUpdate signal) {
+        LastRoleReplies inTime = shifted(step(signal));
+        return signal instanceof SentinelUpdate.Answered answered
+                ? inTime.added(answered)
+                : new LastRoleReplies(inTime.answers, inTime.listening, signal.at());
+    }
+
+    /**
+     * Adjusts the ROLE answers to a jump in time. A tiny step back only shifts their times. After any other jump their
+     * age is unknown, so all are dropped.
+     */
+    private LastRoleReplies shifted(Duration step) {
+        if (step.isZero()) {
+            return this;
+        }
+        Instant now = at.plus(step);
+        if (!step.isNegative() || step.negated().compareTo(OUT_OF_ORDER) >= 0) {
+            return none(now);
+        }
+        Map<Endpoint, Answer> moved = new HashMap<>(answers);
+        moved.replaceAll((backend, answer) -> answer.shifted(step));
+        return new LastRoleReplies(moved, listening.plus(step), now);
+    }
+
+    /**
+     * Adds an answer unless it is outdated. After a reconnect, a slow answer must not replace a later one; and an
+     * answer to a question from before the clock was set back has an unknown age.
+     */
+    private LastRoleReplies added(SentinelUpdate.Answered news) {
+        boolean late = news.asked().isAfter(news.at())
+                || Optional.ofNullable(answers.get(news.redis()))
+                        .filter(known -> news.asked().isBefore(known.asked()))
+                        .isPresent();
+        if (late) {
+            return new LastRoleReplies(answers, listening, news.at());
+        }
+        Map<Endpoint, Answer> next = new HashMap<>(answers);
+        next.put(news.redis(), new Answer(news.role(), news.asked()));
+        return new LastRoleReplies(next, listening, news.at());
+    }
+
+    /** Returns the backend's last answer to ROLE, however old it is. */
+    public Optional<RedisRole> last(Endpoint backend) {
+        return Optional.ofNullable(answers.get(backend)).map(Answer::role);
+    }
+
+    /** Returns the backend's last answer to ROLE; empty if there is none from the last 1.5 s. */
+    Optional<RedisRole> fresh(Endpoint backend) {
+        return Optional.ofNullable(answers.get(backend))
+                .filter(answer -> !answer.asked().isBefore(at.minus(FRESH)))
+                .map(Answer::role);
+    }
+
+    /** Returns true if the backend has been asked for the given time without answering. */
+    boolean silent(Endpoint backend, Duration time) {
+        Instant last = Optional.ofNullable(answers.get(backend))
+                .map(Answer::asked)
+                .filter(asked -> asked.isAfter(listening))
+                .orElse(listening);
+        return !last.plus(time).isAfter(at);
+    }
+}

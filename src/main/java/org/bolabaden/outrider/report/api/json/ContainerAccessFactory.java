@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.report.api.json;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.settings.TcpBindAddresses;
+import org.bolabaden.outrider.config.registry.values.HostPattern;
+import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.cause.CauseKind;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the {@link ContainerAccess} of services for one answer. It looks at the host only if a service has a port. Not thread-safe. */
+final class ContainerAccessFactory {
+    /** The kinds of cause that lie between a container and a service that runs. */
+    private static final Set<CauseKind> ON_THE_WAY =
+            Set.of(CauseKind.HELD_PORT, CauseKind.CLOSED_PORT, CauseKind.OWN_PORT, CauseKind.NAME);
+
+    private final TcpBindAddresses bound;
+    private final Supplier<Optional<InetAddress>> dockerAddress;
+    private final Supplier<List<Cause>> causes;
+    private @Nullable Findings findings;
+
+    private record Findings(Optional<ContainerAccess.Fault> unbound, List<Cause> causes) {}
+
+    ContainerAccessFactory(QueryableStages stages) {
+        this(
+                stages.settings().haproxy().tcpBind(),
+                ContainerAccessFactory::docker0,
+                () -> stages.overview().causes());
+    }
+
+    ContainerAccessFactory(TcpBindAddresses bound, Supplier<Optional<InetAddress>> dockerAddress, Supplier<List<Cause>> causes) {
+        this.bound = bound;
+        this.dockerAddress = dockerAddress;
+        this.causes = causes;
+    }
+
+    /** Returns empty for a service without a port of its own. */
+    Optional<ContainerAccess> of(Service service) {
+        if (service.port().isEmpty()) {
+            return Optional.empty();
+        }
+        // Services that share a port are told apart by the name in the TLS handshake.
+        String host = service.hosts().stream()
+                .filter(pattern -> !pattern.isWild())
+                .map(HostPattern::text)
+                .findFirst()
+                .orElse(service.name().value());
+        return Optional.of(new ContainerAccess(
+                host + ":" + service.port().getAsInt(),
+                "extra_hosts: [\"" + host + ":host-gateway\"]",
+                "--add-host " + host + ":host-gateway",
+                faults(service.name().value())));
+    }
+
+    private List<ContainerAccess.Fault> faults(String service) {
+        if (findings == null) {
+            findings = new Findings(
+                    dockerAddress
+                            .get()
+                            .filter(address -> !bound.overlaps(address))
+                            .map(this::unbound),
+                    causes.get().stream()
+                            .filter(cause -> ON_THE_WAY.contains(cause.kind()))
+                            .toList());
+        }
+        return Stream.concat(
+                        findings.unbound().stream(),
+                        findings.causes().stream()
+                                .filter(cause -> cause.about().service().equals(Optional.of(service))
+                                        || cause.down().contains(service))
+                                .map(cause -> new ContainerAccess.Fault(cause.why(), cause.next())))
+                .toList();
+    }
+
+    private ContainerAccess.Fault unbound(InetAddress docker) {
+        String list = Stream.concat(bound.written().stream(), Stream.of(docker.getHostAddress()))
+                .collect(Collectors.joining("\", \"", "[\"", "\"]"));
+        return new ContainerAccess.Fault(
+                "HAProxy does not listen at Docker's address " + docker.getHostAddress(),
+                "Write tcp_bind: " + list + " below haproxy: in this node's watcher.yaml.");
+    }
+
+    /** Docker gives the name {@code host-gateway} the address of its default bridge. */
+    private static Optional<InetAddress> docker0() {
+        try {
+            return Stream.ofNullable(NetworkInterface.getByName("docker0"))
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(Inet4Address.class::isInstance)
+                    .findFirst();
+        } catch (SocketException unknown) {
+            return Optional.empty();
+        }
+    }
+}

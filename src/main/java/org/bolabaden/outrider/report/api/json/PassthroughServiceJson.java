@@ -1,0 +1,132 @@
+package org.bolabaden.outrider.report.api.json;
+
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
+import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.ServerPlan;
+
+/** Shows a passed name as a service, with one backend for each node that has it. */
+final class PassthroughServiceJson {
+
+    private static final String RULE = "owner";
+
+    private PassthroughServiceJson() {}
+
+    static ServiceJson.Service of(PassthroughService passed, CopyDetails.Source details) {
+        Service service = passed.service();
+        List<ServiceJson.Backend> backends = passed.byBackend().entrySet().stream()
+                .map(one -> backend(
+                        one.getKey(),
+                        one.getValue(),
+                        details.of(one.getKey(), one.getValue().serves())))
+                .toList();
+        return new ServiceJson.Service(
+                service.name().value(),
+                service.section().key(),
+                List.of(),
+                Optional.of(passed.copies().name().port()),
+                service.balance().key(),
+                (int) backends.stream().filter(ServiceJson.Backend::up).count(),
+                backends.size(),
+                Optional.empty(),
+                Optional.empty(),
+                backends.stream()
+                        .filter(ServiceJson.Backend::serving)
+                        .map(ServiceJson.Backend::backend)
+                        .toList(),
+                backends,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Returns the copies as the status page shows them. */
+    static List<PageJson.Cell> cells(PassthroughService passed, CopyDetails.Source details) {
+        return passed.byBackend().entrySet().stream()
+                .map(one -> cell(
+                        one.getKey(),
+                        one.getValue(),
+                        details.of(one.getKey(), one.getValue().serves())))
+                .toList();
+    }
+
+    private static PageJson.Cell cell(Backend backend, PassthroughCopies.Copy copy, CopyDetails details) {
+        return new PageJson.Cell(
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                copy.status().word(),
+                admin(copy).word(),
+                copy.serves(),
+                Optional.empty(),
+                !copy.chosen(),
+                copy.chosen() ? backend.weight().value() : 0,
+                Optional.empty(),
+                copy.status() == BackendVerdict.Status.DOWN ? Optional.of(copy.why()) : Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                copy.drained() ? Optional.of(true) : Optional.empty(),
+                details.containers(),
+                Optional.empty(),
+                details.failing());
+    }
+
+    private static ServiceJson.Backend backend(Backend backend, PassthroughCopies.Copy copy, CopyDetails details) {
+        boolean up = copy.status() == BackendVerdict.Status.UP;
+        int weight = backend.weight().value();
+        return new ServiceJson.Backend(
+                backend.id().service().value(),
+                backend.id().endpoint().toString(),
+                backend.node().value(),
+                backend.local(),
+                Optional.empty(),
+                Optional.empty(),
+                up,
+                copy.status().word(),
+                admin(copy).word(),
+                (copy.chosen() ? ServerPlan.Role.ACTIVE : ServerPlan.Role.FALLBACK).word(),
+                copy.chosen() ? weight : 0,
+                weight,
+                Optional.empty(),
+                copy.serves(),
+                Optional.empty(),
+                Optional.empty(),
+                copy.why(),
+                RULE,
+                new ServiceJson.Evidence(0, Optional.empty(), 0, Optional.empty()),
+                0,
+                Optional.empty(),
+                planReason(copy, backend.local()),
+                Optional.empty(),
+                Optional.empty(),
+                details.containers(),
+                Optional.empty(),
+                details.failing());
+    }
+
+    private static ServerPlan.Admin admin(PassthroughCopies.Copy copy) {
+        if (copy.drained()) {
+            return ServerPlan.Admin.DRAIN;
+        }
+        return copy.status() == BackendVerdict.Status.UP ? ServerPlan.Admin.READY : ServerPlan.Admin.MAINT;
+    }
+
+    private static String planReason(PassthroughCopies.Copy copy, boolean local) {
+        if (copy.chosen() && copy.status() == BackendVerdict.Status.DOWN) {
+            return "this node's connections still go to it, but " + copy.why();
+        }
+        if (copy.chosen()) {
+            return (local ? "gets this node's connections" : "gets this node's connections, by TLS passthrough")
+                    + (copy.drained() ? ", although it is drained" : "");
+        }
+        if (copy.drained()) {
+            return "drained";
+        }
+        return copy.status() == BackendVerdict.Status.UP ? "stands by" : "gets no connections";
+    }
+}

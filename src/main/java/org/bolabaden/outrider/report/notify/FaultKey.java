@@ -1,0 +1,43 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Identifies a fault, so that it is reported once however many events it causes.
+ *
+ * @param kind the name of the fault's kind, or the event's name if it has no kind
+ */
+record FaultKey(String kind, Optional<String> service, Optional<String> backend) {
+    static FaultKey of(Event event) {
+        return NotifiableFaultKind.of(event)
+                .map(family -> family.subject(event))
+                .orElseGet(() -> new FaultKey(event.name(), event.service(), event.backend()));
+    }
+
+    /** Returns the key of the service's outage. */
+    static FaultKey ofOutage(Optional<String> service) {
+        return new FaultKey(AlarmType.SITE_DOWN.word(), service, service);
+    }
+
+    static FaultKey ofNodeOutage(String node) {
+        return new FaultKey(AlarmType.NODE_DOWN.word(), Optional.empty(), Optional.of(node));
+    }
+
+    static EventAlertEffect role(Event event) {
+        return NotifiableFaultKind.of(event).map(family -> family.role(event)).orElse(EventAlertEffect.NEWS);
+    }
+
+    /**
+     * Returns whether the fault concerns something that the settings or the registry list. A Sentinel does not count,
+     * because it can also be discovered through other Sentinels. Neither does a lost name, which the registry may lack.
+     */
+    boolean isListed() {
+        return (service.isPresent() && !isOf(NotifiableFaultKind.GONE)) || isOf(NotifiableFaultKind.OUTPUT) || isOf(NotifiableFaultKind.RECEIVER);
+    }
+
+    boolean isOf(NotifiableFaultKind family) {
+        return kind.equals(family.name());
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * The state of one fault for one receiver.
+ *
+ * @param event the event that opened it, or the worst or latest one since
+ * @param since when it began
+ * @param told when the receiver was last notified of it; empty if not yet
+ * @param end how and when it ended; empty while it continues
+ * @param worse whether it has got worse since the receiver was notified
+ * @param alarm the part of the verdict that it is; empty if events begin and end it
+ */
+record FaultNotificationState(
+        Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse, Optional<Alarm> alarm) {
+    /** How a fault ended. */
+    record End(Instant at, Optional<String> reason, boolean forgotten) {}
+
+    static FaultNotificationState open(Event event, Instant at) {
+        return new FaultNotificationState(event, at, Optional.empty(), Optional.empty(), false, Optional.empty());
+    }
+
+    /** Returns the fault as that part of the verdict. */
+    FaultNotificationState of(Alarm latest) {
+        return new FaultNotificationState(event, since, told, end, worse, Optional.of(latest));
+    }
+
+    /** Returns true for a site or node that is down, or for the cause of that, if the receiver does not know of it. */
+    boolean isNewOutage() {
+        return told.isEmpty()
+                && alarm.filter(one -> one.isOutage() || one.isRootFault()).isPresent();
+    }
+
+    /** Returns the fault after a further event about it. A fault that had ended is open again. */
+    FaultNotificationState goesOn(Event more) {
+        boolean worsened = more.level().compareTo(event.level()) > 0;
+        Event now = more.level().compareTo(event.level()) >= 0 ? more : event;
+        return new FaultNotificationState(now, since, told, Optional.empty(), worse || (worsened && told.isPresent()), alarm);
+    }
+
+    FaultNotificationState over(Instant at, Optional<String> reason) {
+        return new FaultNotificationState(event, since, told, Optional.of(new End(at, reason, false)), worse, alarm);
+    }
+
+    /** Returns the fault after its service was removed or forgotten. */
+    FaultNotificationState forgotten(Instant at, Optional<String> reason) {
+        return new FaultNotificationState(event, since, told, Optional.of(new End(at, reason, true)), worse, alarm);
+    }
+
+    boolean isForgotten() {
+        return end.filter(End::forgotten).isPresent();
+    }
+
+    /** Returns the fault as one of which the receiver does not know. */
+    FaultNotificationState untold() {
+        return new FaultNotificationState(event, since, Optional.empty(), end, false, alarm);
+    }
+
+    FaultNotificationState toldAt(Instant at) {
+        return new FaultNotificationState(event, since, Optional.of(at), end, false, alarm);
+    }
+
+    boolean isOver() {
+        return end.isPresent();
+    }
+
+    /** Returns whether the receiver has yet to learn of the fault, of its higher severity, or of its end. */
+    boolean isUntold() {
+        return told.isEmpty() || worse || end.isPresent();
+    }
+
+    MessageLine item(MessageLine.Kind kind, int times) {
+        return new MessageLine(
+                kind,
+                event.level(),
+                event.name(),
+                event.service(),
+                event.backend(),
+                end.flatMap(End::reason).or(event::reason).orElse(""),
+                since,
+                end.map(last -> Duration.between(since, last.at())),
+                times,
+                alarm);
+    }
+}

@@ -1,0 +1,437 @@
+package org.bolabaden.outrider.report.notify;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.peers.ReceiverReport;
+import org.bolabaden.outrider.support.cause.Cause;
+import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.Event;
+
+/**
+ * Tracks what one receiver has been told, and what is still to be sent. It depends only on verdicts, events and
+ * times, and is not thread-safe.
+ *
+ * <p>It stores no messages, only the state of each fault. A message is the difference between that state and what
+ * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
+ *
+ * <ul>
+ *   <li>A problem and its end first wait for the receiver's {@link AlertDelay}.
+ *   <li>The first item starts a wait of {@code group_for}, and items that arrive meanwhile join the same message.
+ *   <li>A fault is reported once, and its end only if the fault was. A fault that ends before it is reported gets
+ *       no message, only a line in the next one within an hour. The third time, it does cause a message.
+ *   <li>A reported fault that ends and returns before its end was reported counts as unchanged.
+ *   <li>An open fault is reported again after {@code repeat_after}.
+ *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened. A site or node that is
+ *       down does not wait. Its end does, so that one which comes and goes cannot flood the receiver.
+ *   <li>While a site is down, no event reports that a fault of it is over.
+ *   <li>What a peer has delivered to the same people counts as told: see {@link FleetDeliveryHistory}.
+ * </ul>
+ */
+public final class NotificationTracker {
+    // Problems beyond this limit are only counted. A mass failure of 1,000 backends fits, and gives one
+    // message of counts and some names.
+    private static final int MAX_PROBLEMS = 10_000;
+    // What a node logs of itself while its owner reboots it.
+    private static final Set<String> OF_A_REBOOT =
+            Set.of("traefik_down", "haproxy_down", "isolated", AlarmType.UNCLEAN_STOP.word());
+
+    private final String node;
+    private final Map<FaultKey, FaultNotificationState> notices = new LinkedHashMap<>();
+    private final UnsentPastEvents past = new UnsentPastEvents();
+    private final AlarmDebouncer waiting = new AlarmDebouncer();
+    private final EventDebouncer waitingEvents = new EventDebouncer();
+    private FleetDeliveryHistory deliveries;
+    private Set<FaultKey> unfinished = Set.of();
+    private ReceiverRules rules;
+    private MessageRateLimit allowance;
+    private Optional<Instant> waitingSince = Optional.empty();
+
+    /** Creates the tracker for a receiver that has been told nothing yet. */
+    public NotificationTracker(String node, ReceiverRules rules, Instant now) {
+        this.node = node;
+        this.rules = rules;
+        this.deliveries = new FleetDeliveryHistory(node);
+        this.allowance = MessageRateLimit.full(rules.pace().mostPerHour(), now);
+    }
+
+    /** Applies changed rules for the receiver. What it has been told is still remembered. */
+    public void follow(ReceiverRules changed) {
+        rules = changed;
+    }
+
+    /** Records an event, if it concerns the receiver. */
+    public void heard(Event event, Instant at) {
+        if (!rules.concerns(event)) {
+            return;
+        }
+        waitingEvents.endBy(event);
+        switch (FaultKey.role(event)) {
+            case OPENS -> {
+                if (notices.containsKey(FaultKey.of(event)) || !waitingEvents.holds(event, rules, at)) {
+                    opens(event, at);
+                }
+            }
+            case CLOSES -> closes(FaultKey.of(event), at, event.reason());
+            case CLOSES_WITH_NEWS, NEWS -> {
+                if (!closes(FaultKey.of(event), at, event.reason()) && rules.isTold(event)) {
+                    past.addNews(event, at);
+                }
+            }
+            case FORGETS -> forgets(event, at);
+        }
+        waitFrom(at);
+    }
+
+    /**
+     * Compares the faults with the verdict.
+     *
+     * @return when to do so again even if the verdict has not changed
+     */
+    public Optional<Instant> judged(Alarms verdict, Instant now) {
+        AlertDelay delay = rules.delay();
+        Alarms alarms = delay.isSet() ? verdict.withUpdates() : verdict;
+        waiting.lasting(alarms, alarm -> !rules.isOwnFailure(alarm) && !isKnownSymptom(alarm), delay, now)
+                .forEach(seen -> raise(seen, now));
+        waitingEvents.lasting(alarms.grace(), delay, now).stream()
+                .filter(notice ->
+                        notice.event().service().filter(alarms::isPlanned).isEmpty())
+                .forEach(notice -> opens(notice.event(), notice.since()));
+        if (alarms.isDrained(node) && rules.selection().events().isEmpty()) {
+            dropUntold(notice -> OF_A_REBOOT.contains(notice.event().name()));
+        }
+        waiting.notFoundAgain(this::wasTold, now).stream()
+                .filter(alarm -> rules.isTold(alarm.asEvent()) && !rules.isOwnFailure(alarm))
+                .forEach(alarm -> notices.put(
+                        alarm.key(),
+                        FaultNotificationState.open(alarm.asEvent(), alarm.cause().since())
+                                .of(alarm)
+                                .toldAt(now)));
+        followEnds(alarms, now);
+        waitFrom(now);
+        return Stream.concat(waiting.nextReady(alarms, delay, now).stream(), waitingEvents.ends(delay))
+                .min(Instant::compareTo);
+    }
+
+    private void followEnds(Alarms alarms, Instant now) {
+        Map<FaultKey, FaultNotificationState.End> shown = new HashMap<>();
+        notices.forEach((key, notice) -> notice.alarm()
+                .filter(_ -> !alarms.raised().containsKey(key))
+                .flatMap(alarm -> alarms.endOf(alarm, now))
+                .ifPresent(end -> shown.put(key, end)));
+        Map<FaultKey, FaultNotificationState.End> held = waiting.lastingEnds(shown, rules.delay(), now);
+        for (FaultNotificationState notice : List.copyOf(notices.values())) {
+            notice.alarm().ifPresent(alarm -> {
+                Optional<FaultNotificationState.End> end = Optional.ofNullable(held.get(alarm.key()));
+                boolean goesOn =
+                        rules.delay().isSet() ? end.isEmpty() : alarms.raised().containsKey(alarm.key());
+                if (!goesOn) {
+                    ends(alarm, notice, end);
+                } else if (notice.isOver()) {
+                    notices.put(alarm.key(), notice.goesOn(notice.event()));
+                }
+            });
+        }
+    }
+
+    /** The message that this node's proxy is down has said that its visitors get nothing. */
+    private boolean isKnownSymptom(Alarm alarm) {
+        return rules.skipsSymptoms() && alarm.isSiteBehindProxyOf(node) && wasTold(FaultKey.ofNodeOutage(node));
+    }
+
+    private boolean wasTold(FaultKey key) {
+        FaultNotificationState notice = notices.get(key);
+        return notice != null && notice.told().isPresent();
+    }
+
+    private void dropUntold(Predicate<FaultNotificationState> needless) {
+        notices.values().removeIf(notice -> notice.told().isEmpty() && needless.test(notice));
+        past.drop((_, notice) -> needless.test(notice));
+    }
+
+    /** Compares the faults with what the peers that answer say about the same receiver. Call it before {@link #due}. */
+    public void compare(Collection<ReceiverReport> peers, Instant now) {
+        deliveries.hear(peers, now);
+        Map.copyOf(notices)
+                .forEach((key, notice) -> deliveries
+                        .compared(key, notice, now)
+                        .ifPresentOrElse(next -> notices.put(key, next), () -> notices.remove(key)));
+        past.drop(deliveries::hasNews);
+        dropUntold(notice -> notice.alarm().filter(this::isKnownSymptom).isPresent());
+        unfinished = rules.readByPeople() ? deliveries.unfinished(notices, rules.delay(), now) : Set.of();
+        waitFrom(now);
+    }
+
+    /** Returns what the peers are told about the receiver. */
+    public List<ReceiverReport.Delivered> delivered(Instant now) {
+        return deliveries.report(notices, now);
+    }
+
+    /** Stops telling the peers of earlier messages, because the receiver is now another place. */
+    public void moved() {
+        deliveries = new FleetDeliveryHistory(node);
+    }
+
+    /** Returns true if no fault is open and nothing is to be sent. */
+    public boolean isIdle() {
+        return notices.isEmpty() && waitingSince.isEmpty();
+    }
+
+    /** Makes a message of that event, whatever the receiver selects, unless another message waits already. */
+    public void ensureMessage(Event event, Instant at) {
+        if (waitingSince.isEmpty()) {
+            past.addNews(event, at);
+            waitFrom(at);
+        }
+    }
+
+    /** Takes the causes that the previous process left open. Those that do not come again are reported as over. */
+    public void resume(List<Cause> open, Instant now) {
+        // The receiver has not been told of a problem that is younger than its delay.
+        Instant told = now.minus(rules.delay().untilAlert());
+        waiting.inherit(
+                open.stream()
+                        .filter(cause ->
+                                !rules.delay().isSet() || !cause.since().isAfter(told))
+                        .toList(),
+                now);
+    }
+
+    private void raise(WaitingAlarm seen, Instant now) {
+        Alarm alarm = seen.alarm();
+        FaultNotificationState known = notices.get(alarm.key());
+        Event event = alarm.asEvent();
+        if (known != null) {
+            notices.put(alarm.key(), known.goesOn(event).of(alarm));
+        } else if (rules.isTold(event)) {
+            notices.put(alarm.key(), FaultNotificationState.open(event, seen.since()).of(alarm));
+            // The alarm's own wait counts as grouping, but not as a delay of the message.
+            Instant since = later(seen.since(), now.minus(alarm.patience()));
+            waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));
+        }
+    }
+
+    private void ends(Alarm alarm, FaultNotificationState notice, Optional<FaultNotificationState.End> end) {
+        if (notice.told().isEmpty()) {
+            notices.remove(alarm.key());
+            end.filter(how -> alarm.isOutage() && !how.forgotten())
+                    .ifPresent(how -> brief(alarm.key(), notice.over(how.at(), Optional.empty()), how.at()));
+        } else if (end.isPresent()
+                && (!notice.isOver() || notice.isForgotten() != end.get().forgotten())) {
+            FaultNotificationState.End how = end.get();
+            notices.put(
+                    alarm.key(),
+                    how.forgotten() ? notice.forgotten(how.at(), how.reason()) : notice.over(how.at(), how.reason()));
+        }
+    }
+
+    /** Returns true if the key's service is down, as the receiver knows or is about to learn. */
+    private boolean isDown(FaultKey subject) {
+        FaultNotificationState outage = notices.get(FaultKey.ofOutage(subject.service()));
+        return outage != null && (!outage.isOver() || unfinished.contains(FaultKey.ofOutage(subject.service())));
+    }
+
+    private boolean endsLater(FaultKey subject, FaultNotificationState notice) {
+        return notice.isOver() && (isDown(subject) || unfinished.contains(subject));
+    }
+
+    /** Returns true if a site or node is down, and the receiver has not been told. */
+    public boolean hasNewOutage() {
+        return notices.values().stream().anyMatch(FaultNotificationState::isNewOutage);
+    }
+
+    private boolean takesOnlyOutages(Instant now) {
+        return hasNewOutage() && allowance.next(now, rules.pace().mostPerHour()).isAfter(now);
+    }
+
+    /** Records that a number of events were dropped before they reached the tracker. */
+    public void missed(long events, Instant at) {
+        past.miss(events);
+        waitFrom(at);
+    }
+
+    /**
+     * Ends the faults of everything that is no longer configured.
+     *
+     * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
+     */
+    public void retain(Predicate<Listed> listed, Instant at) {
+        Predicate<FaultKey> unlisted =
+                subject -> subject.isListed() && !listed.test(new Listed(subject.service(), subject.backend()));
+        waitingEvents.drop(unlisted);
+        List<FaultKey> gone = notices.entrySet().stream()
+                .filter(one -> one.getValue().alarm().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(unlisted)
+                .toList();
+        gone.forEach(subject -> closes(subject, at, Optional.of("no longer listed")));
+        waitFrom(at);
+    }
+
+    /**
+     * Identifies what a fault is about: a service, or one of its backends. Without a service, {@code backend} holds
+     * the name of a rendered file or a receiver, as in events.
+     */
+    public record Listed(Optional<String> service, Optional<String> backend) {}
+
+    private void opens(Event event, Instant at) {
+        FaultKey subject = FaultKey.of(event);
+        FaultNotificationState known = notices.get(subject);
+        if (known != null) {
+            notices.put(subject, known.goesOn(event));
+        } else if (notices.size() < MAX_PROBLEMS) {
+            notices.put(subject, FaultNotificationState.open(event, at));
+        } else {
+            past.miss(1);
+        }
+    }
+
+    /** Ends a fault. Returns whether there was one that the receiver was told of, or would have been. */
+    private boolean closes(FaultKey subject, Instant at, Optional<String> reason) {
+        FaultNotificationState known = notices.get(subject);
+        if (known == null) {
+            return false;
+        }
+        FaultNotificationState over = known.isOver() ? known : known.over(at, reason);
+        if (over.told().isPresent()) {
+            notices.put(subject, over);
+        } else {
+            notices.remove(subject);
+            brief(subject, over, at);
+        }
+        return true;
+    }
+
+    /** Ends all faults of the event's service. One that the receiver was not told of leaves no trace. */
+    private void forgets(Event event, Instant at) {
+        Predicate<FaultKey> ofService = subject -> subject.service().equals(event.service());
+        past.dropBriefs(ofService);
+        notices.entrySet()
+                .removeIf(one ->
+                        ofService.test(one.getKey()) && one.getValue().told().isEmpty());
+        notices.replaceAll(
+                (subject, notice) -> ofService.test(subject) ? notice.forgotten(at, event.reason()) : notice);
+    }
+
+    private void brief(FaultKey subject, FaultNotificationState over, Instant at) {
+        if (!isDown(subject)) {
+            past.addBrief(subject, over, at);
+        }
+    }
+
+    /** Starts the grouping wait at the first item that is worth a message, and cancels it if no such item is left. */
+    private void waitFrom(Instant at) {
+        waitingSince = isWorthAMessage() ? Optional.of(waitingSince.orElse(at)) : Optional.empty();
+    }
+
+    private boolean isWorthAMessage() {
+        return past.areWorthAMessage()
+                || notices.entrySet().stream()
+                        .anyMatch(one -> one.getValue().isUntold() && !endsLater(one.getKey(), one.getValue()));
+    }
+
+    /**
+     * Returns when the next message is due, not before {@code now}. It is empty if none is due until another event
+     * occurs.
+     */
+    public Optional<Instant> due(Instant now) {
+        return Stream.concat(waitingSince.map(since -> grouped(since, now)).stream(), repetition().stream())
+                .min(Instant::compareTo)
+                .map(at -> at.isBefore(now) ? now : at)
+                .map(at -> hasNewOutage()
+                        ? at
+                        : later(at, allowance.next(now, rules.pace().mostPerHour())));
+    }
+
+    /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
+    private Instant grouped(Instant since, Instant now) {
+        return since.isAfter(now) ? now : since.plus(rules.pace().groupFor());
+    }
+
+    private Optional<Instant> repetition() {
+        Duration after = rules.pace().repeatAfter();
+        return after.isZero()
+                ? Optional.empty()
+                : notices.values().stream()
+                        .filter(notice -> !notice.isOver())
+                        .flatMap(notice -> notice.told().stream())
+                        .min(Instant::compareTo)
+                        .map(told -> told.plus(after));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
+    public Message message(Instant now) {
+        int open = (int)
+                notices.values().stream().filter(notice -> !notice.isOver()).count();
+        if (takesOnlyOutages(now)) {
+            List<MessageLine> outages = notices.values().stream()
+                    .filter(FaultNotificationState::isNewOutage)
+                    .map(notice -> notice.item(MessageLine.Kind.BAD, 1))
+                    .toList();
+            return new Message(node, now, outages, open, 0, Optional.empty(), false);
+        }
+        List<MessageLine> items = new ArrayList<>();
+        notices.forEach((subject, notice) -> {
+            if (!endsLater(subject, notice)) {
+                item(notice, now).ifPresent(items::add);
+            }
+        });
+        items.addAll(past.items(now));
+        return new Message(node, now, items, open, past.missed(), heldBack(now), false);
+    }
+
+    private Optional<MessageLine> item(FaultNotificationState notice, Instant now) {
+        if (notice.isOver()) {
+            return Optional.of(
+                    notice.item(notice.isForgotten() ? MessageLine.Kind.FORGOTTEN : MessageLine.Kind.OVER, 1));
+        }
+        if (notice.isUntold()) {
+            return Optional.of(notice.item(MessageLine.Kind.BAD, 1));
+        }
+        Duration after = rules.pace().repeatAfter();
+        return notice.told()
+                .filter(told -> !after.isZero() && !now.isBefore(told.plus(after)))
+                .map(told -> notice.item(MessageLine.Kind.STILL, 1));
+    }
+
+    private Optional<Duration> heldBack(Instant now) {
+        // A short delay beyond the grouping wait is normal thread scheduling, and is not reported.
+        return waitingSince
+                .map(since -> Duration.between(since.plus(rules.pace().groupFor()), now))
+                .filter(late -> late.compareTo(Duration.ofSeconds(30)) > 0);
+    }
+
+    /** Records that the message was delivered. */
+    public void told(Message message) {
+        Instant now = message.at();
+        if (takesOnlyOutages(now)) {
+            notices.replaceAll((subject, notice) -> notice.isNewOutage() ? sent(subject, notice, now) : notice);
+            waitFrom(now);
+            return;
+        }
+        notices.replaceAll((subject, notice) ->
+                !endsLater(subject, notice) && item(notice, now).isPresent() ? sent(subject, notice, now) : notice);
+        notices.entrySet().removeIf(one -> one.getValue().isOver() && !endsLater(one.getKey(), one.getValue()));
+        past.told((subject, notice) -> deliveries.sentNews(subject, notice, now));
+        waitingSince = Optional.empty();
+        allowance = allowance.spent(now, rules.pace().mostPerHour());
+    }
+
+    private FaultNotificationState sent(FaultKey subject, FaultNotificationState notice, Instant now) {
+        deliveries.sent(subject, notice, now);
+        return notice.toldAt(now);
+    }
+}

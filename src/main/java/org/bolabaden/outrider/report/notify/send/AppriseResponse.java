@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.report.notify.send;
+
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * What an answer of the Apprise API means. It answers 424 if any of its targets failed, and only the log in the answer tells whether
+ * another target took the message.
+ */
+final class AppriseResponse {
+    /** Asks for a log that names the targets that took the message, whatever the server's own level is. */
+    static final Map<String, String> LOG_LEVEL = Map.of("X-Apprise-Log-Level", "info");
+
+    // An entry is ["LEVEL", "TIME", "TEXT"]. The answer may be cut off, so it is not read as JSON.
+    private static final Pattern SENT = Pattern.compile("\\[\"INFO\", ?\"[^\"]*\", ?\"Sent ");
+
+    private AppriseResponse() {}
+
+    static Outcome judge(Outcome http) {
+        if (http.equals(new Outcome.Delivered("HTTP 204"))) {
+            return Outcome.Failed.refused("Apprise has no URLs under this key: add them there, or correct url");
+        }
+        return http.words().startsWith("HTTP 424") && SENT.matcher(http.words()).find()
+                ? new Outcome.PartlyDelivered(
+                        "Apprise reached only some of its targets (HTTP 424): its log names the others")
+                : http;
+    }
+}

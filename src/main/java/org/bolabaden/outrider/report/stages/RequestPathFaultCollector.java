@@ -1,0 +1,259 @@
+package org.bolabaden.outrider.report.stages;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.config.registry.Backend;
+import org.bolabaden.outrider.config.registry.Section;
+import org.bolabaden.outrider.config.registry.Service;
+import org.bolabaden.outrider.config.registry.values.BackendId;
+import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
+import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
+import org.bolabaden.outrider.fleet.peers.NodeReport;
+import org.bolabaden.outrider.fleet.peers.Peer;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
+import org.bolabaden.outrider.health.probe.FailureReason;
+import org.bolabaden.outrider.health.verdicts.BackendHealth;
+import org.bolabaden.outrider.health.verdicts.BackendVerdict;
+import org.bolabaden.outrider.plan.EventSilences;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.report.verdict.CheckFault;
+import org.bolabaden.outrider.report.verdict.CheckFaults;
+import org.bolabaden.outrider.report.verdict.RouteEvidence;
+import org.bolabaden.outrider.report.verdict.ServiceHosts;
+import org.bolabaden.outrider.report.verdict.VerdictInput;
+import org.bolabaden.outrider.support.cause.HostNameFault;
+import org.bolabaden.outrider.support.cause.RequestPathStep;
+import org.bolabaden.outrider.support.cause.RequestPathStepFault;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the steps that fail on the way to the wanted names, from this node's stages and from its peers' reports. It asks nothing. */
+final class RequestPathFaultCollector {
+
+    private final QueryableStages stages;
+    private final Plan plan;
+    private final Map<BackendId, BackendHealth> health;
+    private final EventSilences planned;
+    private final NodeName self;
+    private final List<VerdictInput.OfName> ofOwners;
+    private @Nullable Map<String, List<Service>> servicesByHost;
+
+    RequestPathFaultCollector(QueryableStages stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
+        this.stages = stages;
+        this.plan = plan;
+        this.health = health;
+        this.planned = planned;
+        this.self = stages.services().nameOf(stages.settings().node());
+        this.ofOwners = Stream.concat(
+                        ofOwner(self, LocalContainerFaults.of(stages)),
+                        peers().flatMap(peer -> ofOwner(
+                                peer.node(), peer.view().map(NodeReport::faults).orElse(List.of()))))
+                .toList();
+    }
+
+    /** Returns what the own proxies and Docker's health checks were seen to hold against a name. */
+    List<VerdictInput.OfName> seen() {
+        return Stream.concat(
+                        here(stages.frontDoor().faults().stream()), reported(LocalContainerFaults.UNHEALTHY::equals))
+                .toList();
+    }
+
+    /** Returns the requests that peers have sent to their own containers in vain. A silent peer keeps its last word. */
+    List<VerdictInput.OfName> failedAtOwners() {
+        return stages.peers().fleet().members().stream()
+                .flatMap(peer ->
+                        ofOwner(peer.node(), peer.view().map(NodeReport::faults).orElse(List.of())))
+                .filter(name -> name.fault().kind().equals(RouteEvidence.KIND))
+                .toList();
+    }
+
+    /** Returns what the finders of this node and of its peers have worked out. */
+    List<VerdictInput.OfName> found() {
+        return Stream.of(
+                        here(stages.frontDoor().lookups().faults().stream()),
+                        here(ofOrders()),
+                        reported(kind ->
+                                !kind.equals(LocalContainerFaults.UNHEALTHY) && !kind.equals(RouteEvidence.KIND)),
+                        peers().flatMap(this::ofPeer))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<Peer> peers() {
+        return stages.peers().fleet().members().stream().filter(Peer::up);
+    }
+
+    private Stream<VerdictInput.OfName> reported(Predicate<String> kind) {
+        return ofOwners.stream().filter(name -> kind.test(name.fault().kind()));
+    }
+
+    private Stream<VerdictInput.OfName> here(Stream<HostNameFault> faults) {
+        Set<String> ended = PlannedRouting.of(plan).gone().ended().values().stream()
+                .map(gone -> gone.name().host())
+                .collect(Collectors.toSet());
+        return faults.filter(fault -> !hasEnded(fault, ended)).map(fault -> at(self, fault));
+    }
+
+    /** The proxies keep a removed or forgotten host for a while, but its certificate and its router are no longer wanted. */
+    private boolean hasEnded(HostNameFault fault, Set<String> endedHosts) {
+        return endedHosts.contains(fault.host())
+                && PlannedRouting.of(plan).names().forHost(fault.host()).isEmpty();
+    }
+
+    private Stream<HostNameFault> ofOrders() {
+        Map<String, HostNameFault> refused = new TreeMap<>();
+        stages.frontDoor().faults().stream()
+                .filter(name -> name.fault().step() == RequestPathStep.CERTIFICATE)
+                .forEach(name -> refused.put(name.host(), name));
+        Set<String> failing = new TreeSet<>();
+        health.forEach((backend, known) -> {
+            if (failsByCertificate(known.verdict())) {
+                stages.services().service(backend.service()).stream()
+                        .filter(service -> service.route().isPresent())
+                        .flatMap(ServiceHosts::of)
+                        .forEach(failing::add);
+            }
+        });
+        List<HostNameFault> ordered = new MissingCertificates(
+                        stages.orderer().orders(),
+                        stages.edgeCertificates()::lacks,
+                        () -> servicesByHost().keySet(),
+                        stages.frontDoor().lookups()::strayAddresses)
+                .faults(refused.keySet(), failing);
+        return ordered.stream().map(one -> asGraveAs(one, refused.get(one.host())));
+    }
+
+    private static HostNameFault asGraveAs(HostNameFault order, @Nullable HostNameFault handshake) {
+        if (handshake == null || !handshake.fault().outage()) {
+            return order;
+        }
+        RequestPathStepFault shown = handshake.fault();
+        RequestPathStepFault why = order.fault();
+        return new HostNameFault(
+                order.host(),
+                handshake.service(),
+                new RequestPathStepFault(shown.step(), shown.kind(), shown.title(), why.why(), why.next(), true));
+    }
+
+    private static boolean failsByCertificate(BackendVerdict verdict) {
+        return verdict.status() == BackendVerdict.Status.DOWN
+                && verdict.evidence()
+                        .lastFailure()
+                        .flatMap(why -> CheckFaults.of(why, true))
+                        .filter(CheckFault::isOfCertificate)
+                        .isPresent();
+    }
+
+    private Stream<VerdictInput.OfName> ofPeer(Peer peer) {
+        return peer.view().stream()
+                .flatMap(report -> ofOwner(
+                        peer.node(),
+                        Stream.concat(ofHop(peer, report), ofPorts(peer, report))
+                                .toList()));
+    }
+
+    /** A node's containers may be stopped while it is drained, so their faults count only afterwards. */
+    private Stream<VerdictInput.OfName> ofOwner(NodeName node, List<HostNameFault> faults) {
+        if (planned.reason(node).isPresent()) {
+            return Stream.empty();
+        }
+        return faults.stream().filter(fault -> !isOutAsPlanned(node, fault)).map(fault -> at(node, fault));
+    }
+
+    private boolean isOutAsPlanned(NodeName node, HostNameFault fault) {
+        return concerned(fault).stream()
+                .flatMap(service -> service.backends().stream())
+                .anyMatch(backend ->
+                        backend.node().equals(node) && planned.reason(backend).isPresent());
+    }
+
+    private Stream<HostNameFault> ofPorts(Peer peer, NodeReport report) {
+        return peer.answersDirectly() && !report.containers().isEmpty()
+                ? PublishedPortFaults.of(stages, () -> health).behindFirewall(peer.node(), report, Instant.now())
+                : Stream.empty();
+    }
+
+    /** Finds the containers that a peer reports as healthy, while this node gets no connection to that peer's Traefik. */
+    private Stream<HostNameFault> ofHop(Peer peer, NodeReport report) {
+        if (!peer.answersDirectly()
+                || peer.heardOnlyBy().isPresent()
+                || !report.deadProxies().isEmpty()
+                || stages.discovery().view().detour(peer.node()).isPresent()) {
+            return Stream.empty();
+        }
+        return stages.discovery().view().watched().stream()
+                .filter(name -> name.backend().node().equals(peer.node())
+                        && report.healthyRoutes().contains(name.route()))
+                .flatMap(name -> Stream.ofNullable(health.get(name.backend().id()))
+                        .map(BackendHealth::verdict)
+                        .filter(verdict -> verdict.status() == BackendVerdict.Status.DOWN)
+                        .flatMap(verdict -> verdict.evidence().lastFailure().stream())
+                        .filter(why -> CheckFaults.NO_CONNECTION.contains(why.kind()))
+                        .map(why -> noConnection(name, why)));
+    }
+
+    private static HostNameFault noConnection(DiscoveredBackend name, FailureReason why) {
+        Backend backend = name.backend();
+        return new HostNameFault(
+                OfferedRoute.hostOf(name.route()),
+                Optional.of(backend.id().service().value()),
+                new RequestPathStepFault(
+                        RequestPathStep.HOP,
+                        "no_connection",
+                        "a container on " + backend.node() + " that this node does not reach",
+                        backend.node()
+                                + " finds the container healthy, but this node gets no connection to its Traefik at "
+                                + backend.address() + ": " + why,
+                        "Let the firewall of " + backend.node() + " accept port "
+                                + backend.address().port() + " from the other nodes, and let its Traefik listen at "
+                                + backend.address().host() + ".",
+                        false));
+    }
+
+    private VerdictInput.OfName at(NodeName node, HostNameFault fault) {
+        return new VerdictInput.OfName(
+                fault,
+                node.value(),
+                concerned(fault).stream().map(service -> service.name().value()).toList());
+    }
+
+    private List<Service> concerned(HostNameFault fault) {
+        // A tcp service has no host name, so its own name stands in the fault.
+        Stream<Service> atPort = fault.service().equals(Optional.of(fault.host()))
+                ? plan.services().values().stream()
+                        .map(ServicePlan::service)
+                        .filter(service -> service.section() == Section.TCP)
+                : Stream.empty();
+        // A request for a pattern has one of its names.
+        Stream<Service> byPattern = servicesByHost().containsKey(fault.host())
+                ? Stream.empty()
+                : servicesByHost().values().stream()
+                        .flatMap(List::stream)
+                        .filter(service -> service.route()
+                                .filter(route -> route.askedName().equals(fault.host()))
+                                .isPresent());
+        return Stream.of(servicesByHost().getOrDefault(fault.host(), List.of()).stream(), atPort, byPattern)
+                .flatMap(Function.identity())
+                .filter(service ->
+                        fault.service().map(service.name().value()::equals).orElse(true))
+                .toList();
+    }
+
+    /** Computed only if a step fails. */
+    private Map<String, List<Service>> servicesByHost() {
+        if (servicesByHost == null) {
+            servicesByHost = ServiceHosts.of(plan);
+        }
+        return servicesByHost;
+    }
+}

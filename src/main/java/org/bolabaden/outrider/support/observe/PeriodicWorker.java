@@ -1,0 +1,197 @@
+package org.bolabaden.outrider.support.observe;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.support.time.Deadline;
+
+/**
+ * A thread that repeats a task, with pauses, until it is closed. One run of the task is a turn. Its heartbeat shows if
+ * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
+ * before its pause is over.
+ *
+ * <p>A turn that has nothing under way calls {@link #mayRest}. The pause is then followed by an {@link IdleBackoff}, which ends when a
+ * {@link ObservableValue} input changes. A change never shortens the pause itself, so a stream of changes causes no further turns.
+ */
+public final class PeriodicWorker implements AutoCloseable {
+    /** One turn of a worker's loop. */
+    @FunctionalInterface
+    public interface Turn {
+        /** Does one turn of work, and returns how long to pause unless {@linkplain PeriodicWorker#wake() woken}. */
+        Duration run() throws InterruptedException;
+    }
+
+    private static final ThreadLocal<PeriodicWorker> CURRENT = new ThreadLocal<>();
+
+    private final Turn turn;
+    private final Consumer<Throwable> fault;
+    private final Duration afterFault;
+    private final Duration patience;
+    private final Thread thread;
+    private final Heartbeat heartbeat;
+    private final long beatNanos;
+    private final Semaphore news = new Semaphore(0);
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicBoolean changed = new AtomicBoolean(true);
+    private final UnaryOperator<Duration> rest;
+    private long changedAt;
+    private Deadline restUntil = Deadline.now();
+    private boolean faultTold;
+    private volatile boolean closed;
+
+    /**
+     * Creates a worker that runs once it is {@linkplain #start() started}.
+     *
+     * @param longestTurn the longest that a turn may take: its own deadlines plus a wide margin
+     * @param afterFault the pause after a turn that threw
+     * @param patience how long closing waits for the current turn before interrupting it; zero interrupts at once
+     * @param fault receives a bug, once until a turn succeeds
+     */
+    public PeriodicWorker(
+            String name,
+            Duration longestTurn,
+            Duration afterFault,
+            Duration patience,
+            Turn turn,
+            Consumer<Throwable> fault) {
+        this(name, longestTurn, afterFault, patience, turn, fault, IdleBackoff::after);
+    }
+
+    PeriodicWorker(
+            String name,
+            Duration longestTurn,
+            Duration afterFault,
+            Duration patience,
+            Turn turn,
+            Consumer<Throwable> fault,
+            UnaryOperator<Duration> rest) {
+        this.rest = rest;
+        this.turn = turn;
+        this.fault = fault;
+        this.afterFault = afterFault;
+        this.patience = patience;
+        this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::work);
+        this.heartbeat = new Heartbeat(thread, longestTurn);
+        this.beatNanos = Math.max(1, longestTurn.toNanos() / 4);
+    }
+
+    /** Starts the worker's thread. Call it once. */
+    public void start() {
+        thread.start();
+    }
+
+    /**
+     * Makes the next turn begin at once, or right after the current one. It never blocks, and any thread may call it.
+     */
+    public void wake() {
+        woken.set(true);
+        news.release();
+    }
+
+    /** Tells the worker that something has changed, so that it turns at its usual pace for a while. Any thread may call it. */
+    public void endRest() {
+        if (!changed.getAndSet(true)) {
+            news.release();
+        }
+    }
+
+    /** Lets the worker rest after this turn's pause. Only a turn may call it. */
+    public void mayRest() {
+        mayRest(ChronoUnit.FOREVER.getDuration());
+    }
+
+    /** Lets the worker rest after this turn's pause, until some work is due in that time. Only a turn may call it. */
+    public void mayRest(Duration untilDue) {
+        restUntil = Deadline.after(untilDue);
+    }
+
+    static Optional<PeriodicWorker> current() {
+        return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Returns the heartbeat that shows whether the worker's thread is alive. */
+    public Heartbeat heartbeat() {
+        return heartbeat;
+    }
+
+    private void work() {
+        CURRENT.set(this);
+        try {
+            while (!closed) {
+                heartbeat.beat();
+                woken.set(false);
+                changedAt = changed.getAndSet(false) ? System.nanoTime() : changedAt;
+                restUntil = Deadline.now();
+                pause(attempt());
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Duration attempt() throws InterruptedException {
+        try {
+            Duration pause = turn.run();
+            faultTold = false;
+            heartbeat.ended(false);
+            return pause;
+        } catch (RuntimeException | Error bug) {
+            // Closing interrupts a turn, and takes away what it uses.
+            if (!faultTold && !closed) {
+                faultTold = true;
+                fault.accept(bug);
+            }
+            heartbeat.ended(true);
+            restUntil = Deadline.now();
+            return afterFault;
+        }
+    }
+
+    private void pause(Duration wanted) throws InterruptedException {
+        Deadline usual = Deadline.after(wanted);
+        Deadline rested = usual.plus(rest.apply(Duration.ofNanos(System.nanoTime() - changedAt)));
+        while (true) {
+            // The flags are set before a permit is given, so they are read after the permits are dropped.
+            news.drainPermits();
+            long resting = changed.get()
+                    ? 0
+                    : Math.min(
+                            rested.remaining().toNanos(), restUntil.remaining().toNanos());
+            long left = Math.max(usual.remaining().toNanos(), resting);
+            if (left == 0 || woken.get() || closed) {
+                return;
+            }
+            var _ = news.tryAcquire(Math.min(left, beatNanos), TimeUnit.NANOSECONDS);
+            heartbeat.beat();
+        }
+    }
+
+    /**
+     * Asks the worker to stop after its current turn, and waits at most the given time.
+     *
+     * @return whether the thread has ended or was never started
+     */
+    public boolean stop(Duration longest) {
+        closed = true;
+        wake();
+        try {
+            return thread.getState() == Thread.State.NEW || thread.join(longest);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Stops the worker after its current turn, and interrupts a turn that takes longer than the patience. */
+    @Override
+    public void close() {
+        if (!stop(patience)) {
+            thread.interrupt();
+        }
+    }
+}

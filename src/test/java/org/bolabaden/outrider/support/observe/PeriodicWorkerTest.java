@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.support.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class PeriodicWorkerTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration SHORT = Duration.ofMillis(1);
+
+    private final AtomicInteger turns = new AtomicInteger();
+    private final List<Throwable> faults = new CopyOnWriteArrayList<>();
+
+    private PeriodicWorker worker(Duration patience, PeriodicWorker.Turn turn) {
+        PeriodicWorker worker = new PeriodicWorker("worker", LONG, SHORT, patience, turn, faults::add);
+        worker.start();
+        return worker;
+    }
+
+    @Test
+    void newsEndsAPause() {
+        try (PeriodicWorker worker = worker(LONG, () -> {
+            turns.incrementAndGet();
+            return LONG;
+        })) {
+            await().until(() -> turns.get() == 1);
+            worker.wake();
+            await().until(() -> turns.get() == 2);
+        }
+    }
+
+    @Test
+    void aBugIsToldOnceAndTheWorkGoesOn() {
+        try (PeriodicWorker worker = worker(LONG, () -> {
+            if (turns.incrementAndGet() < 10) {
+                throw new IllegalStateException("turn " + turns.get());
+            }
+            return LONG;
+        })) {
+            await().until(() -> turns.get() == 10);
+            assertThat(faults).hasSize(1).first().hasToString("java.lang.IllegalStateException: turn 1");
+            assertThat(worker.heartbeat().fault(System.nanoTime())).isEmpty();
+        }
+    }
+
+    @Test
+    void closingWaitsForTheTurnAtWorkAndInterruptsOneThatTakesTooLong() {
+        CountDownLatch never = new CountDownLatch(1);
+        AtomicInteger interrupted = new AtomicInteger();
+        PeriodicWorker worker = worker(Duration.ofMillis(50), () -> {
+            turns.incrementAndGet();
+            try {
+                never.await();
+            } catch (InterruptedException stop) {
+                interrupted.incrementAndGet();
+                throw stop;
+            }
+            return LONG;
+        });
+        await().until(() -> turns.get() == 1);
+
+        worker.close();
+
+        await().until(() -> interrupted.get() == 1);
+        assertThat(turns).hasValue(1);
+    }
+
+    @Test
+    void aTroubleIsToldWhenItBeginsAndWhenItIsOver() {
+        List<Event> told = new CopyOnWriteArrayList<>();
+        TrackedFault fault = new TrackedFault(told::add);
+
+        fault.ends(() -> Event.info("state_written"));
+        fault.begins(() -> Event.warn("state_not_written"));
+        fault.begins(() -> Event.warn("state_not_written"));
+        fault.ends(() -> Event.info("state_written"));
+
+        assertThat(told).extracting(Event::name).containsExactly("state_not_written", "state_written");
+    }
+}
