@@ -11,7 +11,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 /** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
 public final class LatestPlan {
     private final AtomicLong numbers = new AtomicLong();
-    private final ObservableValue<Optional<PlanUpdate>> latest = new ObservableValue<>(Optional.empty(), (_, _) -> true);
+    private final ObservableValue<Optional<PlanUpdate>> latest =
+            new ObservableValue<>(Optional.empty(), (_, _) -> true);
 
     /** Returns a new sequence number for the next plan. Call it before reading the plan's inputs. */
     public long begin() {

@@ -37,7 +37,10 @@ public record Plan(
 
     /** Creates a plan in which no site is closed. */
     public Plan(
-            long sequence, Map<ServiceName, ServicePlan> services, NodeForwardingConfig forwarding, FleetPlanExtension fleet) {
+            long sequence,
+            Map<ServiceName, ServicePlan> services,
+            NodeForwardingConfig forwarding,
+            FleetPlanExtension fleet) {
         this(sequence, services, forwarding, fleet, Map.of());
     }
 

@@ -37,7 +37,11 @@ record PrimaryPlan(Service service, PlanInput circumstances) {
                 .map(drain -> server.admin() != Admin.READY
                         ? server.because(drain.toString())
                         : drain.forced()
-                                ? server.overruled(ServerRule.DRAIN, Admin.DRAIN, server.reason(), ServerApplyOptions.PLAIN)
+                                ? server.overruled(
+                                                ServerRule.DRAIN,
+                                                Admin.DRAIN,
+                                                server.reason(),
+                                                ServerApplyOptions.PLAIN)
                                         .because("takes no new sessions: " + drain)
                                 : server.because(drain + ", but no other backend can serve"))
                 .orElse(server);

@@ -43,6 +43,7 @@ final class ReadFallbackToPrimary {
 
     private static ServerPlan serving(ServerPlan server) {
         String why = "the primary, answers reads because no replica can; " + server.reason();
-        return server.overruled(ServerRule.PRIMARY_READS, Admin.READY, why, ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
+        return server.overruled(
+                ServerRule.PRIMARY_READS, Admin.READY, why, ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
     }
 }

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.plan;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 
@@ -40,7 +40,8 @@ public record SpilloverPool(String name, EntryPointForwarding variant, List<Serv
                                         .toList())));
     }
 
-    private static Stream<Server> others(ServicePlan plan, EntryPointForwarding variant, NodeForwardingConfig forwarding) {
+    private static Stream<Server> others(
+            ServicePlan plan, EntryPointForwarding variant, NodeForwardingConfig forwarding) {
         return forwarding.listener().stream()
                 .flatMap(listener -> listener.targets().stream())
                 .filter(target -> target.scheme() == variant.scheme())

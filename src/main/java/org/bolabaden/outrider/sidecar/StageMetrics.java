@@ -41,7 +41,11 @@ final class StageMetrics {
 
     /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
     static SampledMeters sampled(
-            QueryableStages stages, TraefikMetrics traefik, OrderStage orders, LatestVerdict verdict, MeterRegistry registry) {
+            QueryableStages stages,
+            TraefikMetrics traefik,
+            OrderStage orders,
+            LatestVerdict verdict,
+            MeterRegistry registry) {
         SampledMeters meters = new SampledMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());

@@ -39,7 +39,8 @@ class ServerRuleTest {
                 new Situation().with(ONE, judged(status, verdict, 0)).up(TWO).server(ONE);
 
         assertThat(server.rule()).isEqualTo(rule);
-        assertThat(server.handling()).isEqualTo(new ServerApplyOptions(order, keptIfLast, status == Status.ABSENT, false));
+        assertThat(server.handling())
+                .isEqualTo(new ServerApplyOptions(order, keptIfLast, status == Status.ABSENT, false));
     }
 
     @ParameterizedTest

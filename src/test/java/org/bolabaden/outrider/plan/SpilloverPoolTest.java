@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.HopSecrets;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
+import org.bolabaden.outrider.config.registry.routes.HopSecrets;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.Weight;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -62,6 +62,7 @@ class SpilloverPoolTest {
 
     private static NodeForwardingConfig.Target node(int number) {
         URI edge = URI.create("https://10.8.0." + number);
-        return new NodeForwardingConfig.Target(new NodeName("node" + number), EdgeScheme.HTTPS, edge, Endpoint.of(edge));
+        return new NodeForwardingConfig.Target(
+                new NodeName("node" + number), EdgeScheme.HTTPS, edge, Endpoint.of(edge));
     }
 }

@@ -62,8 +62,7 @@ final class CertificateDeployer {
                     .flatMap(rendered -> write(
                             "Traefik",
                             CertificatePaths.traefikFileBeside(rendered),
-                            () -> files.keepForTraefik(
-                                    rendered, PemBundleCodec.forProxies(certificates), traefikPort)))
+                            () -> files.keepForTraefik(rendered, PemBundleCodec.forProxies(certificates), traefikPort)))
                     .ifPresent(faults::add);
             haproxy.flatMap(place -> write(
                             "HAProxy",

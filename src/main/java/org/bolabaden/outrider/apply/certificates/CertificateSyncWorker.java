@@ -95,7 +95,8 @@ final class CertificateSyncWorker implements AutoCloseable {
 
     private List<CertificateFault> deliver(Instant now) {
         List<CertificateWithKey> all = held.all();
-        List<CertificateFacts> facts = all.stream().map(CertificateWithKey::facts).toList();
+        List<CertificateFacts> facts =
+                all.stream().map(CertificateWithKey::facts).toList();
         List<CertificateFault> faults = delivery.deliver(all.stream()
                 .filter(one -> CertificateChoice.isServed(one.facts(), facts, now))
                 .toList());

@@ -55,7 +55,8 @@ public final class CertificateWithKey {
                     HexFormat.of().formatHex(Sha256.digest().digest(leaf.getEncoded())),
                     origin,
                     chain.size() - 1);
-            return new CertificateWithKey(facts, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
+            return new CertificateWithKey(
+                    facts, chain, text.toString(), PemFiles.block("PRIVATE KEY", key.getEncoded()));
         } catch (CertificateEncodingException broken) {
             throw new UnusableCertificateException("the certificate cannot be encoded");
         }

@@ -62,7 +62,9 @@ public final class ZonePlanner {
                                 .filter(record -> record.key().equals(key))
                                 .sorted(ORDER)
                                 .toList())));
-        return plans.stream().map(plan -> CrossRecordSetRules.applied(plan, wanted, all)).toList();
+        return plans.stream()
+                .map(plan -> CrossRecordSetRules.applied(plan, wanted, all))
+                .toList();
     }
 
     private RecordSetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {
@@ -146,9 +148,8 @@ public final class ZonePlanner {
         return Stream.concat(
                         own.stream()
                                 .filter(record -> !record.equals(staying))
-                                .<Change>map(extra ->
-                                        new Change.Delete(extra, Purpose.TIDY, "this node has another record for this"
-                                                + " name")),
+                                .<Change>map(extra -> new Change.Delete(
+                                        extra, Purpose.TIDY, "this node has another record for this" + " name")),
                         set.stream().filter(this::isDead).map(ZonePlanner::withoutPeer))
                 .toList();
     }

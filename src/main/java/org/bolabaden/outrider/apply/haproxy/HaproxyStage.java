@@ -25,9 +25,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.SocketFault;
 import org.bolabaden.outrider.apply.haproxy.socket.Ticker;
 import org.bolabaden.outrider.apply.haproxy.sync.ApplierListener;
 import org.bolabaden.outrider.apply.haproxy.sync.BackendDifferences;
-import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.ManagedServices;
 import org.bolabaden.outrider.apply.haproxy.sync.PreviousRunChanges;
+import org.bolabaden.outrider.apply.haproxy.sync.ReconciliationSnapshot;
 import org.bolabaden.outrider.apply.haproxy.sync.RuntimeApplier;
 import org.bolabaden.outrider.apply.haproxy.traffic.ConfiguredBalancing;
 import org.bolabaden.outrider.apply.haproxy.traffic.DryRunObserver;
@@ -48,8 +48,8 @@ import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
-import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ResponseCounts;
 
 /** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
 public final class HaproxyStage implements Stage, CauseSource {

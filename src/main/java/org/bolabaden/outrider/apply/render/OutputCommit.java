@@ -58,8 +58,8 @@ record OutputCommit(
         if (templates.stream().anyMatch(template -> !template.validate().isEmpty())) {
             return List.of(templates);
         }
-        Map<Boolean, List<Template>> forTraefik =
-                templates.stream().collect(Collectors.partitioningBy(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK));
+        Map<Boolean, List<Template>> forTraefik = templates.stream()
+                .collect(Collectors.partitioningBy(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK));
         return List.of(forTraefik.getOrDefault(true, List.of()), forTraefik.getOrDefault(false, List.of()));
     }
 

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.BasicAuthFile;
+import org.bolabaden.outrider.apply.render.model.LocalTraefikModel;
 import org.bolabaden.outrider.apply.render.model.TemplateModelBuilder;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
@@ -145,7 +145,8 @@ public final class OutputStage implements Stage, CauseSource {
         this.outputs = outputs;
         this.events = events;
         this.delivered = delivered;
-        this.worker = new PeriodicWorker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
+        this.worker =
+                new PeriodicWorker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
     }
 
     @Override

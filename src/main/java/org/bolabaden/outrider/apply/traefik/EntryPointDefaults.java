@@ -111,6 +111,7 @@ record EntryPointDefaults(
      * name them.
      */
     boolean mayDemandCertificate(String name) {
-        return !name.equals(TlsOptions.DEFAULT) && !harmless.contains(ConfigElement.qualified(name, FileAdapter.PROVIDER));
+        return !name.equals(TlsOptions.DEFAULT)
+                && !harmless.contains(ConfigElement.qualified(name, FileAdapter.PROVIDER));
     }
 }

@@ -106,8 +106,8 @@ final class RouterPlanner {
             ForeignConfiguration existing,
             List<ForeignRouter> before) {
         RouterPlanner planner = new RouterPlanner(settings, existing, before, services);
-        RuleFormSelector forms =
-                new RuleFormSelector(existing.entrances().tls(), existing.version().or(settings::version));
+        RuleFormSelector forms = new RuleFormSelector(
+                existing.entrances().tls(), existing.version().or(settings::version));
         RouterTls tls = new RouterTls(existing, forms, settings, planner.notes::add);
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()

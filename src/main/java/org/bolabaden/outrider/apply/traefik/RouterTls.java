@@ -16,7 +16,8 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  * Decides which TLS options a service's routers have, and which router serves its wildcard hosts. The two are linked
  * because Traefik looks up TLS options by exact host name only.
  */
-record RouterTls(ForeignConfiguration around, RuleFormSelector forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
+record RouterTls(
+        ForeignConfiguration around, RuleFormSelector forms, NodeSettings.Traefik settings, Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
         EntryPointDefaults entrances = around.entrances();
         Optional<String> own = service.site().entrance().options();

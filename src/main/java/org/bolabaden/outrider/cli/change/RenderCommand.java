@@ -40,8 +40,7 @@ public final class RenderCommand extends JsonCommand {
 
     @Option(
             names = "--force",
-            description =
-                    "Acts as --overwrite if files were edited by hand, otherwise as --allow-shrink")
+            description = "Acts as --overwrite if files were edited by hand, otherwise as --allow-shrink")
     private boolean force;
 
     @Override

@@ -17,7 +17,8 @@ import org.bolabaden.outrider.support.time.Deadline;
 
 /** Finds the installer's Sentinels that take commands without a password, for {@code outrider lint}. */
 final class PasswordlessSentinelCheck {
-    private static final LoginCredentials INSTALLERS_LOGIN = new LoginCredentials(Optional.empty(), Path.of("/run/secrets/redis_password"));
+    private static final LoginCredentials INSTALLERS_LOGIN =
+            new LoginCredentials(Optional.empty(), Path.of("/run/secrets/redis_password"));
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final String PONG = "+PONG";
 

@@ -51,8 +51,8 @@ record CertificatesText(Terminal terminal, Instant now) {
         set.state().ifPresent(state -> terminal.say("  " + state));
         set.due().ifPresent(due -> terminal.say("  next request at " + seconds(due)));
         set.failure().ifPresent(last -> {
-            terminal.say("  " + terminal.bad("the certificate request"
-                    + " by " + last.node() + " failed") + " at " + seconds(last.at())
+            terminal.say("  " + terminal.bad("the certificate request" + " by " + last.node() + " failed") + " at "
+                    + seconds(last.at())
                     + ": " + last.reason());
             terminal.say("  " + last.remedy());
         });

@@ -40,7 +40,9 @@ public final class NotifyCommand extends JsonCommand {
         if (receivers.isEmpty()) {
             throw new IOException((name == null ? "no receiver" : "no receiver '" + name + "'")
                     + " in notify: of watcher.yaml; receivers: "
-                    + settings.receivers().stream().map(NotificationReceiver::name).toList());
+                    + settings.receivers().stream()
+                            .map(NotificationReceiver::name)
+                            .toList());
         }
         return test ? report(deliver(settings, receivers)) : list(receivers);
     }
@@ -68,7 +70,8 @@ public final class NotifyCommand extends JsonCommand {
     }
 
     /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
-    private Map<NotificationReceiver, Outcome> deliver(NodeSettings settings, List<NotificationReceiver> receivers) throws Exception {
+    private Map<NotificationReceiver, Outcome> deliver(NodeSettings settings, List<NotificationReceiver> receivers)
+            throws Exception {
         try (CommandVertx vertx = new CommandVertx()) {
             MessageSender sender = new MessageSender(vertx.vertx());
             Map<NotificationReceiver, Outcome> outcomes = new LinkedHashMap<>();

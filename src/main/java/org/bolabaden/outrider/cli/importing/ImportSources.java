@@ -30,7 +30,10 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * @param others files of neither proxy
  */
 public record ImportSources(
-        List<ImportResult> found, List<TraefikConfigTree> statics, List<TraefikSource> dynamics, List<SourceFile> others) {
+        List<ImportResult> found,
+        List<TraefikConfigTree> statics,
+        List<TraefikSource> dynamics,
+        List<SourceFile> others) {
     private static final Pattern HAPROXY = Pattern.compile("(?m)^[ \\t]*(frontend|listen|backend)[ \\t]+[^\\s:=]");
     private static final Pattern COMPOSE = Pattern.compile("(?m)^services:");
     private static final String SECTIONS = "(?i:http|tcp|udp|tls|entryPoints|providers)";

@@ -29,8 +29,8 @@ record CommitFiles(List<Entry> entries) {
     private static final String UNKNOWN = "?";
     private static final Pattern LINE =
             Pattern.compile("([0-7]{6}) (\\w+) [0-9a-f]+ +([0-9]{1,18}|-)\t(.*)", Pattern.DOTALL);
-    private static final String REMEDY = "; fix it, or keep services.yaml in a directory of its own and set"
-            + " path in distribution.yaml";
+    private static final String REMEDY =
+            "; fix it, or keep services.yaml in a directory of its own and set" + " path in distribution.yaml";
 
     /** One file in a commit's listing. */
     record Entry(String mode, long bytes, String name) {}

@@ -13,7 +13,8 @@ final class Git implements AutoCloseable {
     // The limit on git's output, enough to list the maximum number of files in a registry.
     static final int MAX_OUTPUT = 4 << 20;
 
-    private final ProcessRunner commands = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
+    private final ProcessRunner commands =
+            new ProcessRunner(new ProcessRunner.Manner(false, Duration.ofMillis(500), MAX_OUTPUT));
 
     /** The environment and time limit with which git is called. */
     record Call(GitEnvironment access, Duration limit, Map<String, String> besides) {

@@ -35,8 +35,8 @@ public record DiscoveredApplication(String name, List<String> routers, List<Stri
                     });
         }
         List<DiscoveredApplication> applications = new ArrayList<>();
-        all.forEach((name, parts) ->
-                applications.add(new DiscoveredApplication(name, List.copyOf(parts.routers()), List.copyOf(parts.services()))));
+        all.forEach((name, parts) -> applications.add(
+                new DiscoveredApplication(name, List.copyOf(parts.routers()), List.copyOf(parts.services()))));
         return applications;
     }
 

@@ -25,7 +25,8 @@ import org.bolabaden.outrider.support.names.ClaimedHost;
  * @param served the services that a running container serves
  * @param own the offers of this node, gone or not
  */
-public record GoneNamesEvaluation(GoneNameLedger ledger, GoneNames names, Set<ServiceName> served, List<RoutedClaim> own) {
+public record GoneNamesEvaluation(
+        GoneNameLedger ledger, GoneNames names, Set<ServiceName> served, List<RoutedClaim> own) {
 
     private static final int LONGEST_NAME = 253;
 

@@ -20,7 +20,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param returned true if this node was off, and has not heard most nodes since
  */
 record ActiveCopyElection(
-        FleetView fleet, ElectionCandidates contenders, Map<CopyEligibility.Of, CopyEligibility> checked, boolean returned) {
+        FleetView fleet,
+        ElectionCandidates contenders,
+        Map<CopyEligibility.Of, CopyEligibility> checked,
+        boolean returned) {
     boolean applyTo(ClaimHolderRecord holder) {
         return holder.isAgreed() && contenders.word(holder).standsIn();
     }
@@ -59,7 +62,10 @@ record ActiveCopyElection(
     Stream<NodeName> unreached(ClaimHolderRecord holder) {
         return Stream.concat(
                         Stream.of(holder.turn().node()),
-                        contenders.copiesOf(holder).filter(ElectionCandidate::exists).map(ElectionCandidate::node))
+                        contenders
+                                .copiesOf(holder)
+                                .filter(ElectionCandidate::exists)
+                                .map(ElectionCandidate::node))
                 .distinct()
                 .filter(node -> !fleet.hears(node) && !fleet.isDrainedHere(node) && isDown(seen(holder, node)));
     }
@@ -133,7 +139,8 @@ record ActiveCopyElection(
             return certain ? Optional.of(CopyEligibility.DOWN) : Optional.empty();
         }
         return check(copy.get())
-                .map(state -> state == CopyEligibility.UP && failsElsewhere(copy.get()) ? CopyEligibility.PARTLY_UP : state);
+                .map(state ->
+                        state == CopyEligibility.UP && failsElsewhere(copy.get()) ? CopyEligibility.PARTLY_UP : state);
     }
 
     private boolean failsElsewhere(ElectionCandidate copy) {

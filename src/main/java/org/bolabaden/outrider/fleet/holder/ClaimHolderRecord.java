@@ -34,7 +34,8 @@ public record ClaimHolderRecord(
     private static final Comparator<ClaimHolderRecord> BY_TERM = Comparator.comparingLong(ClaimHolderRecord::term)
             .thenComparing(holder -> holder.standing != Standing.FORGOTTEN)
             .thenComparing(ClaimHolderRecord::node, Comparator.reverseOrder());
-    private static final Comparator<ClaimHolderRecord> BY_REVISION = Comparator.comparingLong(ClaimHolderRecord::revision)
+    private static final Comparator<ClaimHolderRecord> BY_REVISION = Comparator.comparingLong(
+                    ClaimHolderRecord::revision)
             .thenComparing(ClaimHolderRecord::standing, Comparator.reverseOrder())
             .thenComparing(holder -> holder.id + " " + holder.names + holder.copies + holder.sortedRefused());
 
@@ -73,7 +74,8 @@ public record ClaimHolderRecord(
     }
 
     static ClaimHolderRecord first(PortOrName place, long term, CopyId id, ReplicaMode copies, Standing standing) {
-        return new ClaimHolderRecord(place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
+        return new ClaimHolderRecord(
+                place, term, 0, id, copies, standing, Set.of(), new Names("", ""), new InTurn(id.node(), 0));
     }
 
     public NodeName node() {
@@ -177,7 +179,8 @@ public record ClaimHolderRecord(
 
     /** A forgotten guess skips a term, since the holder's node may have begun the first one unheard. */
     ClaimHolderRecord forgotten() {
-        return new ClaimHolderRecord(place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, refused, names, turn);
+        return new ClaimHolderRecord(
+                place, Math.max(term, 1) + 1, 0, id, copies, Standing.FORGOTTEN, refused, names, turn);
     }
 
     /** A holder that was not removed may come back with its old data, and is refused from now on. */

@@ -78,8 +78,8 @@ public record ClaimRankMerger(
             return false;
         }
         Map<NodeName, Set<String>> pools = line.stream()
-                .collect(
-                        Collectors.groupingBy(Claim::node, Collectors.mapping(ClaimRankMerger::pool, Collectors.toSet())));
+                .collect(Collectors.groupingBy(
+                        Claim::node, Collectors.mapping(ClaimRankMerger::pool, Collectors.toSet())));
         return pools.size() > 1
                 && (Set.copyOf(pools.values()).size() > 1
                         || pools.values().stream().anyMatch(own -> own.contains("")));

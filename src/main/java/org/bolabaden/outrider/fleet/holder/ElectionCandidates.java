@@ -28,8 +28,10 @@ public record ElectionCandidates(
      * Groups the containers by place. A {@code single} router is one application whatever its rule says, so it competes at each rule that
      * it has on any node, or has a record for.
      */
-    public static Map<PortOrName, List<ElectionCandidate>> grouped(Stream<ElectionCandidate> all, Collection<ClaimHolderRecord> records) {
-        List<ElectionCandidate> sorted = all.sorted(ElectionCandidate.OLDEST_FIRST).toList();
+    public static Map<PortOrName, List<ElectionCandidate>> grouped(
+            Stream<ElectionCandidate> all, Collection<ClaimHolderRecord> records) {
+        List<ElectionCandidate> sorted =
+                all.sorted(ElectionCandidate.OLDEST_FIRST).toList();
         Map<PortOrName, List<ElectionCandidate>> byPlace = new TreeMap<>();
         for (ElectionCandidate one : sorted) {
             Stream<PortOrName> offered = sorted.stream()
@@ -77,7 +79,8 @@ public record ElectionCandidates(
 
     /** Returns the strictest word that the holder has had, or that a running copy has. */
     ReplicaMode word(ClaimHolderRecord holder) {
-        return ReplicaMode.strictest(copiesOf(holder).filter(ElectionCandidate::runs).map(ElectionCandidate::copies))
+        return ReplicaMode.strictest(
+                        copiesOf(holder).filter(ElectionCandidate::runs).map(ElectionCandidate::copies))
                 .stricter(holder.copies());
     }
 
@@ -108,7 +111,8 @@ public record ElectionCandidates(
      * releases without records: the oldest, or one that was started after that one's application had ended.
      */
     Optional<ElectionCandidate> first(PortOrName place) {
-        List<ElectionCandidate> existing = at(place).filter(ElectionCandidate::exists).toList();
+        List<ElectionCandidate> existing =
+                at(place).filter(ElectionCandidate::exists).toList();
         if (existing.isEmpty()) {
             return Optional.empty();
         }

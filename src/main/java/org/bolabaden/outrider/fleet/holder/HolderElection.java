@@ -20,7 +20,10 @@ import org.bolabaden.outrider.fleet.ownership.PortOrName;
  * @param checked the results of this node's checks
  */
 public record HolderElection(
-        HolderLedger ledger, FleetView fleet, ElectionCandidates contenders, Map<CopyEligibility.Of, CopyEligibility> checked) {
+        HolderLedger ledger,
+        FleetView fleet,
+        ElectionCandidates contenders,
+        Map<CopyEligibility.Of, CopyEligibility> checked) {
     /** Records of places that nothing asks for outvote a node that returns with older ones. Previews would add to them without end. */
     static final int MAX_ENDED = 500;
 
@@ -87,7 +90,8 @@ public record HolderElection(
     }
 
     public HolderReport report() {
-        List<ClaimHolderRecord> agreed = holders().filter(ClaimHolderRecord::isAgreed).toList();
+        List<ClaimHolderRecord> agreed =
+                holders().filter(ClaimHolderRecord::isAgreed).toList();
         List<LocalCopyInfo> own = ledger.notes().stream()
                 .filter(note -> note.id().node().equals(fleet.self()))
                 .toList();
@@ -135,7 +139,8 @@ public record HolderElection(
             return !holder.is(one)
                     || (!holder.isServed() && (one.runs() || one.ended().isEmpty()));
         }
-        return holder.place().isPort() && (!holder.hasCopy(one) || holder.standing() == ClaimHolderRecord.Standing.UNDECIDED);
+        return holder.place().isPort()
+                && (!holder.hasCopy(one) || holder.standing() == ClaimHolderRecord.Standing.UNDECIDED);
     }
 
     /** Nodes of an earlier release go by their own checks, so all nodes do while the fleet has one. */

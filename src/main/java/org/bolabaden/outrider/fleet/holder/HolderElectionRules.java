@@ -47,11 +47,13 @@ record HolderElectionRules(
                 .filter(first -> place.isPort() || contenders.word(first).takesTurns());
     }
 
-    private ClaimHolderRecord recorded(PortOrName place, ElectionCandidate first, Map<PortOrName, ClaimHolderRecord> known, boolean inherited) {
+    private ClaimHolderRecord recorded(
+            PortOrName place, ElectionCandidate first, Map<PortOrName, ClaimHolderRecord> known, boolean inherited) {
         CopyId id = new CopyId(nodeOfApplication(first, known), first.id().application());
         boolean asked = fleet.hasAskedAll() && !ledger.waits();
         boolean writes = asked && ledger.hasHeardAPeer() && fleet.speaksFor(first.node()) && contenders.knowsOwn(place);
-        ClaimHolderRecord holder = ClaimHolderRecord.first(place, writes ? 1 : 0, id, first.copies(), ClaimHolderRecord.Standing.HOLDS);
+        ClaimHolderRecord holder =
+                ClaimHolderRecord.first(place, writes ? 1 : 0, id, first.copies(), ClaimHolderRecord.Standing.HOLDS);
         boolean early = inherited || (fleet.hasAskedAll() && ledger.knowledge() != HolderLedger.Knowledge.LOST);
         return asked
                         || holder.equals(known.get(place))
@@ -82,8 +84,8 @@ record HolderElectionRules(
             return holder;
         }
         List<NodeName> listed = contenders.listedFor(holder.place());
-        boolean givenUp =
-                holder.standing() == ClaimHolderRecord.Standing.FORGOTTEN || !(listed.isEmpty() || listed.contains(holder.node()));
+        boolean givenUp = holder.standing() == ClaimHolderRecord.Standing.FORGOTTEN
+                || !(listed.isEmpty() || listed.contains(holder.node()));
         ClaimHolderRecord told = !givenUp && fleet.speaksFor(holder.node()) ? withOwnNews(holder) : holder;
         return (givenUp ? heir(told) : singleOfAPool(told).or(() -> newcomer(told)))
                 .filter(next -> fleet.speaksFor(next.node()) && !ledger.waits())

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.config.registry.Section;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
@@ -103,7 +103,8 @@ public record Claim(
      * @param byAddress whether its answer may depend on the visitor's address
      * @param named its guards other than address lists; empty too if its node's release does not name them
      */
-    public record Guard(List<String> allowed, GuardMiddlewareKind middleware, boolean byAddress, List<AccessMiddleware> named) {
+    public record Guard(
+            List<String> allowed, GuardMiddlewareKind middleware, boolean byAddress, List<AccessMiddleware> named) {
         public static final Guard NONE = new Guard(List.of(), GuardMiddlewareKind.NONE, false);
 
         /** The address list or the client certificates of a passed name. Only the rules for passed names compare them. */

@@ -67,8 +67,8 @@ public record NameOwners(Registry files, DeadAndRenamedNodes nodes) {
     private Optional<RejectedClaim> forbidden(Claim claim) {
         String host = claim.host().text();
         if (!isLeftToLabels(host)) {
-            return Optional.of(
-                    RejectedClaim.of(claim, Kind.WRITTEN, "services.yaml does not allow container labels to define " + host));
+            return Optional.of(RejectedClaim.of(
+                    claim, Kind.WRITTEN, "services.yaml does not allow container labels to define " + host));
         }
         NodeName node = nodes.present(claim.node());
         List<NodeName> listed = listed(host);

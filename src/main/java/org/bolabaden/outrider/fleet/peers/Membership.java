@@ -189,8 +189,9 @@ public final class Membership {
             return PeerAdmission.REMOVED;
         }
         // A node of an earlier release sends no name, and may call through NAT.
-        PeerAdmission admission =
-                call.node().isEmpty() || roster.listedAs(call).isPresent() ? PeerAdmission.LISTED : PeerAdmission.UNLISTED;
+        PeerAdmission admission = call.node().isEmpty() || roster.listedAs(call).isPresent()
+                ? PeerAdmission.LISTED
+                : PeerAdmission.UNLISTED;
         call.node().ifPresent(name -> calls.note(roster.nameOf(name), call, admission, clock.instant()));
         return admission;
     }

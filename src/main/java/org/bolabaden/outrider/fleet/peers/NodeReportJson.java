@@ -134,7 +134,8 @@ public record NodeReportJson(
         /** Returns the fault, unless it is of a step that a later release has added. */
         Optional<HostNameFault> toFault() {
             return LowerCaseEnum.of(RequestPathStep.values(), step)
-                    .map(known -> new HostNameFault(host, service, new RequestPathStepFault(known, kind, title, why, next, outage)));
+                    .map(known -> new HostNameFault(
+                            host, service, new RequestPathStepFault(known, kind, title, why, next, outage)));
         }
     }
 

@@ -221,8 +221,8 @@ final class PeerPolling implements AutoCloseable {
 
     private static String remedy(PeerClient.Answer answer) {
         return switch (answer.status()) {
-            case NOT_AUTHORIZED -> ": the peer requires the token in its peers.token_file, which must be the same on"
-                    + " all nodes";
+            case NOT_AUTHORIZED ->
+                ": the peer requires the token in its peers.token_file, which must be the same on" + " all nodes";
             case FORBIDDEN ->
                 NodeReportJson.problem(answer.body().getBytes())
                         .map(detail -> ": " + detail)

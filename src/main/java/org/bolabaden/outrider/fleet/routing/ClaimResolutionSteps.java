@@ -15,19 +15,19 @@ import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOffers;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.SharedRoutes;
 import org.bolabaden.outrider.fleet.discovery.services.SharedServices;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
 import org.bolabaden.outrider.fleet.routing.services.LabelledServices;
@@ -38,7 +38,11 @@ import org.bolabaden.outrider.health.drain.DrainTarget;
 
 /** The steps of {@link FleetRouting} that let the claims compete, and make services of the winners. Pure. */
 record ClaimResolutionSteps(
-        FleetRoutingInput facts, RoutingCarryOver memory, Configuration files, ConfiguredNodes members, RoutingStepCache steps) {
+        FleetRoutingInput facts,
+        RoutingCarryOver memory,
+        Configuration files,
+        ConfiguredNodes members,
+        RoutingStepCache steps) {
 
     private record Passed(List<PassthroughService> services) {}
 

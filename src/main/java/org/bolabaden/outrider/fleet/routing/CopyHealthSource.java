@@ -23,7 +23,10 @@ public final class CopyHealthSource {
 
     /** Returns the state of each copy of that decision which has been checked. One that is held for flapping answers, and so is up. */
     public static Map<CopyEligibility.Of, CopyEligibility> of(
-            RoutingDecision decided, Function<BackendId, Optional<BackendVerdict>> verdicts, Drains drains, Instant now) {
+            RoutingDecision decided,
+            Function<BackendId, Optional<BackendVerdict>> verdicts,
+            Drains drains,
+            Instant now) {
         Registry registry = decided.running().registry();
         Map<CopyEligibility.Of, CopyEligibility> states = new HashMap<>();
         registry.services().values().stream()

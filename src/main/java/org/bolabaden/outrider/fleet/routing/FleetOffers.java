@@ -14,8 +14,8 @@ import org.bolabaden.outrider.fleet.docker.PublishedService;
 import org.bolabaden.outrider.fleet.docker.services.PeerContainers;
 import org.bolabaden.outrider.fleet.docker.services.RenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
-import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.LatestPeerReports;
 
 /**
  * The latest offers of every node, this one included, by all kinds of label. A node that is out of reach keeps its last ones.
@@ -40,7 +40,8 @@ record FleetOffers(
     /**
      * Takes over what was heard, and forgets the nodes that have left the fleet.
      */
-    FleetOffers after(ConfiguredNodes members, LatestPeerReports heard, OwnClaims own, Set<NodeName> dead, Instant now) {
+    FleetOffers after(
+            ConfiguredNodes members, LatestPeerReports heard, OwnClaims own, Set<NodeName> dead, Instant now) {
         Map<NodeName, NodeOffers> nextRoutes = new TreeMap<>(routes);
         Map<NodeName, Instant> since = new HashMap<>();
         heard.offers()

@@ -9,10 +9,10 @@ import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.discovery.DiscoveredState;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.TraefikForwardingAdvice;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.passthrough.LocalSniClaims;
@@ -20,15 +20,15 @@ import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughRouting;
 import org.bolabaden.outrider.fleet.discovery.services.ImplicitPoolNames;
 import org.bolabaden.outrider.fleet.docker.LabelledRouters;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
-import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
-import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
+import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
 import org.bolabaden.outrider.fleet.holder.ClaimRank;
+import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.ActiveCopyAssignment;
@@ -87,7 +87,8 @@ public final class FleetRouting {
     public static RoutingDecision decide(FleetRoutingInput facts, RoutingCarryOver memory) {
         NodeSettings settings = facts.files().settings();
         if (settings.discovery().isEmpty()) {
-            RequestedNameTable names = RequestedNameTable.of(RequestedNameTable.written(facts.files().registry()));
+            RequestedNameTable names = RequestedNameTable.of(
+                    RequestedNameTable.written(facts.files().registry()));
             PlannedRouting planned = new PlannedRouting(
                     names, List.of(), List.of(), OwnRouterFiles.none(settings), false, false, GoneNames.NONE);
             return new RoutingDecision(facts.files(), planned, LocalRoutingReport.NONE, Optional.empty(), memory);
@@ -200,7 +201,11 @@ public final class FleetRouting {
     }
 
     private HolderStepResult holders(
-            HopSelector choices, FleetClaims claims, List<ClaimRank> ranks, DeadAndRenamedNodes nodes, GoneNameLedger ledger) {
+            HopSelector choices,
+            FleetClaims claims,
+            List<ClaimRank> ranks,
+            DeadAndRenamedNodes nodes,
+            GoneNameLedger ledger) {
         ElectionCandidateCollector contenders = new ElectionCandidateCollector(
                 members.self(),
                 files.registry(),

@@ -14,17 +14,17 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.LocalRouteOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.docker.ContainerStates;
-import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
+import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNameEvents;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
-import org.bolabaden.outrider.fleet.gone.GoneName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.gone.GoneNamesEvaluation;
 import org.bolabaden.outrider.fleet.gone.OwnMissingNames;
 import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 
 /**
  * What one decision leaves to the next about gone names. Immutable and pure.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.values.NodeName;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
 import org.bolabaden.outrider.fleet.holder.FleetView;
@@ -17,7 +18,6 @@ import org.bolabaden.outrider.fleet.holder.HolderElection;
 import org.bolabaden.outrider.fleet.holder.HolderElectionReporter;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
@@ -70,7 +70,10 @@ record HolderStepResult(
     }
 
     private HolderStepResult decided(
-            FleetRoutingInput facts, ConfiguredNodes members, ElectionCandidateCollector offers, Optional<Registry> last) {
+            FleetRoutingInput facts,
+            ConfiguredNodes members,
+            ElectionCandidateCollector offers,
+            Optional<Registry> last) {
         FleetView fleet = view(facts, members);
         ElectionCandidates contenders = offers.all(
                 ledger.hearing(fleet),

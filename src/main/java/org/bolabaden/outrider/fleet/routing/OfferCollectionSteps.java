@@ -20,18 +20,22 @@ import org.bolabaden.outrider.fleet.docker.NodeContainers;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
-import org.bolabaden.outrider.fleet.holder.FleetView;
 import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.holder.ClaimRankMerger;
+import org.bolabaden.outrider.fleet.holder.FleetView;
 import org.bolabaden.outrider.fleet.ownership.StoppedClaimRetention;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 
 /** The steps of {@link FleetRouting} that find what each node offers, and what it has ceased to offer. Pure. */
 record OfferCollectionSteps(
-        FleetRoutingInput facts, RoutingCarryOver memory, Configuration files, ConfiguredNodes members, RoutingStepCache steps) {
+        FleetRoutingInput facts,
+        RoutingCarryOver memory,
+        Configuration files,
+        ConfiguredNodes members,
+        RoutingStepCache steps) {
 
     private record Before(FleetClaims claims) {}
 

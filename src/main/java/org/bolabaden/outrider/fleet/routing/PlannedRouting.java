@@ -8,8 +8,8 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
-import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.discovery.passthrough.HaproxyRelay;
+import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughCopies;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
 import org.bolabaden.outrider.fleet.routing.services.PassthroughService;
@@ -56,7 +56,9 @@ public record PlannedRouting(
                         .map(turn -> new Relayed(
                                 relay.backend(),
                                 relay.name().serviceNames().getFirst(),
-                                relay.links().stream().map(HaproxyRelay.Link::node).toList(),
+                                relay.links().stream()
+                                        .map(HaproxyRelay.Link::node)
+                                        .toList(),
                                 turn)))
                 .toList();
     }

@@ -15,10 +15,10 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.TraefikPollResult;
+import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeAddressTransitions;
 import org.bolabaden.outrider.fleet.discovery.hops.NodeCaCertificates;
-import org.bolabaden.outrider.fleet.discovery.hops.ChallengeRelayStatus;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.PeerEdgeAddressCheck;
 import org.bolabaden.outrider.fleet.discovery.own.RefusedRouters;
@@ -36,8 +36,8 @@ import org.bolabaden.outrider.fleet.routing.names.ContainerRequestedNames;
 import org.bolabaden.outrider.fleet.routing.names.GoneNameRetention;
 import org.bolabaden.outrider.fleet.routing.names.RequestedNameTable;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
-import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.ConfiguredNodes;
+import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.fleet.routing.services.HostOwners;
@@ -53,7 +53,8 @@ import org.bolabaden.outrider.support.cause.HostNameFault;
  *
  * @param files the user's configuration, with the settings that this node's labels add
  */
-record RoutingDecisionAssembler(FleetRoutingInput facts, Configuration files, ConfiguredNodes members, RoutingStepCache steps) {
+record RoutingDecisionAssembler(
+        FleetRoutingInput facts, Configuration files, ConfiguredNodes members, RoutingStepCache steps) {
 
     private record Awaited(boolean any) {}
 
@@ -137,7 +138,10 @@ record RoutingDecisionAssembler(FleetRoutingInput facts, Configuration files, Co
     }
 
     PlannedAuxiliaryFiles ownFiles(
-            HopSelector choices, NodeAddressTransitions moves, ChallengeRelayStatus challenges, PassthroughRouting passed) {
+            HopSelector choices,
+            NodeAddressTransitions moves,
+            ChallengeRelayStatus challenges,
+            PassthroughRouting passed) {
         if (facts.recovering()) {
             return PlannedAuxiliaryFiles.NONE;
         }

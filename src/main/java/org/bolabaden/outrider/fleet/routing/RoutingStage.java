@@ -122,8 +122,8 @@ public final class RoutingStage implements Stage, CauseSource {
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.disk = new RoutingFiles(inputs.stateDirectory(), events);
-        this.sources =
-                new FleetRoutingInputSources(inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
+        this.sources = new FleetRoutingInputSources(
+                inputs, disk.last(), this::routing, worker::wake, this::announce, events, clock);
         this.view = new RoutingView(this::routing, sources);
         RoutingCarryOver memory = RoutingCarryOver.of(
                 disk.last(),
@@ -134,7 +134,8 @@ public final class RoutingStage implements Stage, CauseSource {
         first.discovered().stream()
                 .flatMap(now -> now.events(Optional.empty(), memory))
                 .forEach(events::emit);
-        this.routing = new ObservableValue<>(first, (_, next) -> next.memory().results.hadNews());
+        this.routing =
+                new ObservableValue<>(first, (_, next) -> next.memory().results.hadNews());
         this.handedOn = first;
     }
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.docker.ClaimingContainers;
-import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.docker.NodeContainers;
+import org.bolabaden.outrider.fleet.docker.ReplicaContainerInfo;
 import org.bolabaden.outrider.fleet.gone.RoutedClaim;
 
 /** Which containers stand behind one node's copies, by the service's name. It decides nothing, and is only shown. Pure. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
+import org.bolabaden.outrider.fleet.traefik.model.FileAdapter;
 
 /**
  * The content of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.

@@ -160,7 +160,8 @@ public record PassthroughRouters(
         router.owner()
                 .map(owner ->
                         Map.of("proxyProtocol", Map.of("version", 2), "servers", List.of(Map.of("address", owner))))
-                .ifPresent(balancer -> file.define(ConfigElementKind.TCP_SERVICE, service, Map.of("loadBalancer", balancer)));
+                .ifPresent(balancer ->
+                        file.define(ConfigElementKind.TCP_SERVICE, service, Map.of("loadBalancer", balancer)));
     }
 
     /**

@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.files.Quoting;
 /** Collects what one {@link RouterFile} defines, and prints it as YAML. Every text is quoted here, and nowhere else. */
 final class RouterFileText {
     private final String purpose;
-    private final Map<ConfigElementKind, Map<String, Map<String, ?>>> definitions = new EnumMap<>(ConfigElementKind.class);
+    private final Map<ConfigElementKind, Map<String, Map<String, ?>>> definitions =
+            new EnumMap<>(ConfigElementKind.class);
 
     /** Begins a file whose first line tells its purpose. */
     RouterFileText(String purpose) {

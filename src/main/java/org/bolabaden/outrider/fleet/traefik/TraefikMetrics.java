@@ -17,12 +17,12 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.MetricsWriter;
 import org.bolabaden.outrider.support.observe.MetricsWriter.MetricType;
-import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
 import org.bolabaden.outrider.support.observe.ObservableValue;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.ProxyCounterTotals;
 import org.bolabaden.outrider.support.observe.RequestCounts;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.time.Deadline;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
-    private final ObservableValue<Optional<Map<String, ResponseCounts>>> responses = new ObservableValue<>(Optional.empty());
+    private final ObservableValue<Optional<Map<String, ResponseCounts>>> responses =
+            new ObservableValue<>(Optional.empty());
     private final ObservableValue<RouterStatusCounts> results = new ObservableValue<>(RouterStatusCounts.NONE);
 
     /**

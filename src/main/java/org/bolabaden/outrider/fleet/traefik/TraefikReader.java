@@ -67,8 +67,8 @@ final class TraefikReader {
                     edge,
                     ApiKeyLookup.of(provided),
                     api -> read(api, settings, provided),
-                    status ->
-                            ApiRouterRefusalAdvice.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided)));
+                    status -> ApiRouterRefusalAdvice.explain(
+                            status, before.running().orElse(TraefikConfig.EMPTY), provided)));
             api().ifPresent(health::succeeded);
             if (edge.isPresent()) {
                 confineOwnRouter(settings);

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.fleet.discovery.links.CheckStreak;
 import org.bolabaden.outrider.fleet.discovery.links.TlsHelloProbe;
 import org.bolabaden.outrider.fleet.discovery.services.DiscoveredBackend;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.probe.FailureReason;
 import org.bolabaden.outrider.support.names.Endpoint;
 
@@ -92,7 +92,8 @@ final class BackendsByEdge {
      *
      * @param promptTwin tells whether the edge of another copy answers in time
      */
-    static ProbeNeed advice(CheckStreak greetings, ProbeNeed ofOwner, EdgeProbeBudget edge, BooleanSupplier promptTwin) {
+    static ProbeNeed advice(
+            CheckStreak greetings, ProbeNeed ofOwner, EdgeProbeBudget edge, BooleanSupplier promptTwin) {
         if (greetings.passes() || ofOwner instanceof ProbeNeed.Dead) {
             return ofOwner;
         }

@@ -156,8 +156,9 @@ public final class RedundantCheckFilter implements ProbeListener, Stage {
         symptoms.entrySet().removeIf(one -> !one.getValue().name().equals(names.get(one.getKey())));
         suspected.retainAll(names.keySet());
         edges.greet(follower, byEdge.follow(now));
-        List<Backend> ports = own.follow(
-                        copies.stream().filter(LocalContainerPortStates::needsPorts).toList())
+        List<Backend> ports = own.follow(copies.stream()
+                        .filter(LocalContainerPortStates::needsPorts)
+                        .toList())
                 .toList();
         looks.engine().beside(LocalContainerPortStates.SERVICE, ports);
         looks.engine().within(ports.stream().map(Backend::id).toList(), Duration.ZERO);

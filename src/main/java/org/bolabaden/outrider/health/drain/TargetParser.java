@@ -87,7 +87,8 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
                 .collect(Collectors.groupingBy(name -> name.split("\\.", 2)[0], TreeMap::new, Collectors.toList()));
         return SpellingSuggester.of(text.split("\\.", 2)[0], List.copyOf(byLabel.keySet()))
                 .map(byLabel::get)
-                .map(alike -> "; did you mean '" + SpellingSuggester.of(text, alike).orElse(alike.getFirst()) + "'?");
+                .map(alike ->
+                        "; did you mean '" + SpellingSuggester.of(text, alike).orElse(alike.getFirst()) + "'?");
     }
 
     private static String shown(String text) {

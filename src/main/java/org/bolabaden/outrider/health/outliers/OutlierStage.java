@@ -33,10 +33,10 @@ import org.bolabaden.outrider.support.cause.CauseSource;
 import org.bolabaden.outrider.support.observe.AlignedTicks;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.ResponseCounts;
 import org.bolabaden.outrider.support.observe.ResponseTimes;
 import org.bolabaden.outrider.support.observe.SampledMeters;
-import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -108,7 +108,8 @@ final class TraefikServiceBackends {
     private static boolean isCountedByHaproxy(Service service, List<String> parts) {
         return !parts.contains("http")
                 && service.route()
-                        .filter(route -> route.variants().getFirst().hopKind() == EntryPointForwarding.HopKind.PROXY_POOL)
+                        .filter(route ->
+                                route.variants().getFirst().hopKind() == EntryPointForwarding.HopKind.PROXY_POOL)
                         .isPresent();
     }
 

@@ -25,9 +25,9 @@ import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.decision.Failover;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.health.sentinel.risks.FailoverRiskReporter;
 import org.bolabaden.outrider.health.sentinel.sessions.ConnectionStatus;
@@ -330,7 +330,8 @@ public final class PrimaryStage implements Stage, CauseSource {
         quietFrom.keySet().retainAll(services);
         services.stream()
                 .filter(this::isQuiet)
-                .forEach(service -> accept(new PrimarySignalMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
+                .forEach(service ->
+                        accept(new PrimarySignalMessage(service, new SentinelUpdate.Ticked(clock.instant()))));
         publish();
         warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
         dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);

@@ -119,8 +119,8 @@ record BackendVerdictRules(
                     .heldDownSince()
                     .map(since -> ", after " + seconds(Duration.between(since, now)))
                     .orElse("");
-            return verdict(Status.UP, now, "it has stopped flapping and returns to service"
-                    + after, DecidingRule.FLAP, 0);
+            return verdict(
+                    Status.UP, now, "it has stopped flapping and returns to service" + after, DecidingRule.FLAP, 0);
         }
         int rise = rules.thresholds().rise();
         return verdict(Status.UP, now, rise + " checks in a row passed", DecidingRule.RISE, rise);

@@ -208,8 +208,8 @@ public final class WeightController {
                 .toList();
         double typical = typicalTime(whole);
         double normal = normalLatency.next(whole, typical, rate(), elapsed);
-        Predicate<PoolMember> timed =
-                comparable.and(member -> TOO_FAST * server(member).times().steady() + PoolRequestTotals.UNFELT >= normal);
+        Predicate<PoolMember> timed = comparable.and(
+                member -> TOO_FAST * server(member).times().steady() + PoolRequestTotals.UNFELT >= normal);
         return serving.stream()
                 .map(member -> PoolRequestTotals.of(server(member), timed.test(member), normal, UNTYPICAL * typical))
                 .toList();

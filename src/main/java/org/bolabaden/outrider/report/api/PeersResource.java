@@ -20,10 +20,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.config.registry.values.NodeName;
-import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.CheckCountReports;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
+import org.bolabaden.outrider.fleet.peers.PeerAdmission;
 import org.bolabaden.outrider.fleet.peers.PeerExchange;
 import org.bolabaden.outrider.fleet.peers.proof.AuthenticationInfoHeader;
 import org.bolabaden.outrider.report.api.access.PeerAuthentication;
@@ -70,9 +70,8 @@ public class PeersResource {
     @Path("/local")
     @Blocking
     @Operation(
-            summary =
-                    "This node's report to its peers: drains, what it sees as down, services.yaml version; needs the"
-                            + " token in peers.token_file, if set")
+            summary = "This node's report to its peers: drains, what it sees as down, services.yaml version; needs the"
+                    + " token in peers.token_file, if set")
     @APIResponse(
             responseCode = "200",
             description = "The report",

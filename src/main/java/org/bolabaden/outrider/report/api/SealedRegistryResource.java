@@ -38,9 +38,8 @@ public class SealedRegistryResource {
     @Blocking
     @Produces(MediaType.TEXT_PLAIN)
     @Operation(
-            summary =
-                    "services.yaml and its includes, encrypted for the requesting sidecar; needs 'method:"
-                            + " peers' in distribution.yaml")
+            summary = "services.yaml and its includes, encrypted for the requesting sidecar; needs 'method:"
+                    + " peers' in distribution.yaml")
     @APIResponse(responseCode = "200", description = "The sealed files")
     @APIResponse(responseCode = "404", description = "This node does not share services.yaml")
     public String edition(@Context HttpServerRequest request) {

@@ -39,8 +39,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.FaultTracker;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
-import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,8 +94,8 @@ public final class FrontDoorStage implements Stage, CauseSource {
         this.inputs = inputs;
         this.events = events;
         this.failing = new FailingServices(events);
-        this.routing =
-                new TraefikRoutingMonitor(inputs.traefik().allRouters(), inputs.traefik().budget());
+        this.routing = new TraefikRoutingMonitor(
+                inputs.traefik().allRouters(), inputs.traefik().budget());
         this.edge = edge;
         this.handshakes = new TlsHandshakeProber(
                 target -> PresentedChain.at(target.address(), target.host()),
@@ -152,7 +152,8 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return certificates.look(List.of(), List.of());
     }
 
-    private Map<ServedName, RequestPathStepFault> look(PlanUpdate update, SiteProbeSettings rules) throws InterruptedException {
+    private Map<ServedName, RequestPathStepFault> look(PlanUpdate update, SiteProbeSettings rules)
+            throws InterruptedException {
         Named now = named(update);
         inputs.lookups().follow(now.lookedUp());
         Map<ServedName, RequestPathStepFault> found = new LinkedHashMap<>();

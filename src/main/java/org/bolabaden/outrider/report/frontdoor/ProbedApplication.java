@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param logins the login servers before it
  * @param frontPage the request for a second opinion, where a health path may pass while visitors fail
  */
-record ProbedApplication(String name, List<SiteProbe> containers, List<Endpoint> logins, Optional<SiteProbe> frontPage) {
+record ProbedApplication(
+        String name, List<SiteProbe> containers, List<Endpoint> logins, Optional<SiteProbe> frontPage) {
     static final ProbedApplication UNKNOWN = new ProbedApplication("", List.of(), List.of(), Optional.empty());
 
     ProbedApplication with(List<SiteProbe> others) {

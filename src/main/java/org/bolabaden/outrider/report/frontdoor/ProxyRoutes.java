@@ -9,8 +9,8 @@ import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.settings.ProxyKind;
-import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.routing.DesiredServicesView;
+import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -34,7 +34,8 @@ final class ProxyRoutes {
         NodeSettings settings = update.running().settings();
         Plan plan = update.plan();
         Map<String, List<Service>> byHost = ServiceHosts.of(DesiredServicesView.of(plan));
-        boolean forTraefik = settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
+        boolean forTraefik =
+                settings.templates().stream().anyMatch(template -> ProxyKind.of(template) == ProxyKind.TRAEFIK);
         List<ProxyRoute> all = new ArrayList<>();
         for (ServicePlan planned : plan.services().values()) {
             Service service = planned.service();

@@ -88,8 +88,9 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
                 "not_loaded",
                 "no router in Traefik",
                 "Traefik has not loaded " + file
-                        + (unreadable.isEmpty() ? "" : ", and " + unreadable.getFirst()
-                                + " in the same directory cannot be read"),
+                        + (unreadable.isEmpty()
+                                ? ""
+                                : ", and " + unreadable.getFirst() + " in the same directory cannot be read"),
                 "Traefik's log says why. One invalid file blocks the whole directory: correct or remove it."
                         + " If the log is silent, check that providers.file.directory is this directory, with 'watch: true'.",
                 true);

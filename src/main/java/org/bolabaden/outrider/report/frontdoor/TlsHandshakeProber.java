@@ -98,7 +98,8 @@ final class TlsHandshakeProber {
      *
      * @param proxy makes one handshake, and returns empty if the proxy is silent
      */
-    TlsHandshakeProber(Function<Target, Optional<PresentedChain>> proxy, EdgeProbeBudget budget, LongSupplier nanoTime) {
+    TlsHandshakeProber(
+            Function<Target, Optional<PresentedChain>> proxy, EdgeProbeBudget budget, LongSupplier nanoTime) {
         this.budget = budget;
         this.proxy = proxy;
         this.nanoTime = nanoTime;

@@ -201,8 +201,8 @@ final class TraefikRouteFinder {
                 Optional.of(running.registry().nameOf(running.settings().node()));
         Map<String, List<RequestedName>> own = routing.names().rows().stream()
                 .filter(row -> row.node().equals(self) && !row.host().isEmpty())
-                .filter(row ->
-                        row.source() == RequestedName.Source.HTTP_ROUTER || row.source() == RequestedName.Source.TCP_ROUTER)
+                .filter(row -> row.source() == RequestedName.Source.HTTP_ROUTER
+                        || row.source() == RequestedName.Source.TCP_ROUTER)
                 .collect(Collectors.groupingBy(RequestedName::host, TreeMap::new, Collectors.toList()));
         return Stream.concat(
                 routing.passed().stream()

@@ -67,8 +67,8 @@ final class TraefikRoutingMonitor {
      * @param file the file that Outrider writes for Traefik
      */
     @SuppressWarnings("ReferenceEquality")
-    Map<ServedName, RequestPathStepFault> look(List<ServedName> wanted, Set<String> passedOn, TraefikConfig now, Path file)
-            throws InterruptedException {
+    Map<ServedName, RequestPathStepFault> look(
+            List<ServedName> wanted, Set<String> passedOn, TraefikConfig now, Path file) throws InterruptedException {
         long modified = file.toFile().lastModified();
         if (modified != fileModified) {
             fileModified = modified;
@@ -91,8 +91,8 @@ final class TraefikRoutingMonitor {
         readings++;
         readSinceFileLoaded = fileLoaded.hasPassed();
         Duration share = reading.map(one -> one.took().multipliedBy(SHARE)).orElse(Duration.ZERO);
-        earliestReading =
-                Deadline.after(Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(EdgeProbeBudget.Cost.LIGHT))));
+        earliestReading = Deadline.after(
+                Collections.max(List.of(SHORTEST_PAUSE, share, budget.spend(EdgeProbeBudget.Cost.LIGHT))));
         names = wanted;
         traefik = reading.isPresent() || needless ? now : null;
         Map<ServedName, Fate> found = new LinkedHashMap<>();

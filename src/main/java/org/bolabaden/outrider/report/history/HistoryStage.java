@@ -34,9 +34,9 @@ import org.bolabaden.outrider.support.json.JsonRecords;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventJson;
 import org.bolabaden.outrider.support.observe.EventLog;
+import org.bolabaden.outrider.support.observe.PeriodicWorker;
 import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.Traffic;
-import org.bolabaden.outrider.support.observe.PeriodicWorker;
 
 /**
  * Samples the overview every few seconds, and keeps incidents, uptime, events and observations in {@code state_dir/history}. Readers

@@ -50,7 +50,8 @@ final class AlarmDebouncer {
     }
 
     /** Takes the ends that the verdict shows now, and returns those that have held, each with the time at which it began. */
-    Map<FaultKey, FaultNotificationState.End> lastingEnds(Map<FaultKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
+    Map<FaultKey, FaultNotificationState.End> lastingEnds(
+            Map<FaultKey, FaultNotificationState.End> ends, AlertDelay delay, Instant now) {
         endedAt.keySet().retainAll(ends.keySet());
         endedAt.values().removeIf(now::isBefore);
         Map<FaultKey, FaultNotificationState.End> held = new HashMap<>();

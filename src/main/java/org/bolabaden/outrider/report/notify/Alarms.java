@@ -151,7 +151,8 @@ public final class Alarms {
                 || node.filter(downNodes::contains).isPresent()) {
             return Optional.empty();
         }
-        Optional<FaultNotificationState.End> recovered = Optional.of(new FaultNotificationState.End(now, Optional.of(""), false));
+        Optional<FaultNotificationState.End> recovered =
+                Optional.of(new FaultNotificationState.End(now, Optional.of(""), false));
         if (!alarm.isOutage()) {
             return causes.contains(alarm.subject()) ? Optional.empty() : recovered;
         }
@@ -165,7 +166,9 @@ public final class Alarms {
         }
         return switch (condition) {
             case UNKNOWN -> blind ? Optional.empty() : recovered;
-            case PLANNED -> Optional.of(new FaultNotificationState.End(now, Optional.of("it is down for planned maintenance"), true));
+            case PLANNED ->
+                Optional.of(
+                        new FaultNotificationState.End(now, Optional.of("it is down for planned maintenance"), true));
             case WELL, TROUBLE, DOWN -> recovered;
         };
     }

@@ -47,7 +47,8 @@ final class EventDebouncer {
             drop(key -> key.service().equals(event.service()) && key.backend().equals(event.backend()));
         } else if (FaultKey.role(event) == EventAlertEffect.FORGETS) {
             drop(key -> key.service().equals(event.service()));
-        } else if (FaultKey.role(event) == EventAlertEffect.CLOSES || FaultKey.role(event) == EventAlertEffect.CLOSES_WITH_NEWS) {
+        } else if (FaultKey.role(event) == EventAlertEffect.CLOSES
+                || FaultKey.role(event) == EventAlertEffect.CLOSES_WITH_NEWS) {
             waiting.remove(FaultKey.of(event));
         }
     }

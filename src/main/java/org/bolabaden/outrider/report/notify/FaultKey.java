@@ -34,7 +34,9 @@ record FaultKey(String kind, Optional<String> service, Optional<String> backend)
      * because it can also be discovered through other Sentinels. Neither does a lost name, which the registry may lack.
      */
     boolean isListed() {
-        return (service.isPresent() && !isOf(NotifiableFaultKind.GONE)) || isOf(NotifiableFaultKind.OUTPUT) || isOf(NotifiableFaultKind.RECEIVER);
+        return (service.isPresent() && !isOf(NotifiableFaultKind.GONE))
+                || isOf(NotifiableFaultKind.OUTPUT)
+                || isOf(NotifiableFaultKind.RECEIVER);
     }
 
     boolean isOf(NotifiableFaultKind family) {

@@ -39,7 +39,8 @@ record FaultNotificationState(
     FaultNotificationState goesOn(Event more) {
         boolean worsened = more.level().compareTo(event.level()) > 0;
         Event now = more.level().compareTo(event.level()) >= 0 ? more : event;
-        return new FaultNotificationState(now, since, told, Optional.empty(), worse || (worsened && told.isPresent()), alarm);
+        return new FaultNotificationState(
+                now, since, told, Optional.empty(), worse || (worsened && told.isPresent()), alarm);
     }
 
     FaultNotificationState over(Instant at, Optional<String> reason) {

@@ -61,9 +61,11 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
     /** All kinds of fault. */
     static final List<NotifiableFaultKind> ALL = List.of(
             BACKEND,
-            new NotifiableFaultKind("outlier", Scope.BACKEND, List.of("backend_ejected"), List.of("backend_readmitted")),
+            new NotifiableFaultKind(
+                    "outlier", Scope.BACKEND, List.of("backend_ejected"), List.of("backend_readmitted")),
             new NotifiableFaultKind("failing", Scope.SERVICE, List.of("site_failing"), List.of("site_recovered")),
-            new NotifiableFaultKind("front_door", Scope.SERVICE, List.of("front_door_failed"), List.of("front_door_recovered")),
+            new NotifiableFaultKind(
+                    "front_door", Scope.SERVICE, List.of("front_door_failed"), List.of("front_door_recovered")),
             new NotifiableFaultKind("panic", Scope.SERVICE, List.of("panic"), List.of("panic_ended")),
             new NotifiableFaultKind("isolation", Scope.NODE, List.of("isolated"), List.of("isolation_ended")),
             PRIMARY,
@@ -75,11 +77,14 @@ record NotifiableFaultKind(String name, Scope scope, List<String> opens, List<St
             new NotifiableFaultKind("slow", Scope.BACKEND, List.of("traefik_slow"), List.of("traefik_slow_ended")),
             new NotifiableFaultKind(
                     "old_workers", Scope.NODE, List.of("old_workers_unreachable"), List.of("old_workers_reachable")),
-            new NotifiableFaultKind("check", Scope.BACKEND, List.of("haproxy_check_disagrees"), List.of("haproxy_check_agrees")),
+            new NotifiableFaultKind(
+                    "check", Scope.BACKEND, List.of("haproxy_check_disagrees"), List.of("haproxy_check_agrees")),
             REGISTRY,
-            new NotifiableFaultKind("distribution", Scope.NODE, List.of("registry_fetch_failed"), List.of("registry_fetched")),
+            new NotifiableFaultKind(
+                    "distribution", Scope.NODE, List.of("registry_fetch_failed"), List.of("registry_fetched")),
             new NotifiableFaultKind("member", Scope.NODE, List.of("node_removed"), List.of("node_readmitted")),
-            new NotifiableFaultKind("conflict", Scope.NODE, List.of("registry_conflict"), List.of("registry_conflict_ended")),
+            new NotifiableFaultKind(
+                    "conflict", Scope.NODE, List.of("registry_conflict"), List.of("registry_conflict_ended")),
             OUTPUT,
             new NotifiableFaultKind("router", Scope.SERVICE, List.of("router_held"), List.of("router_released")),
             new NotifiableFaultKind("route", Scope.SERVICE, List.of("route_contested"), List.of("route_settled")),

@@ -113,7 +113,8 @@ public final class NotificationTracker {
                 .filter(alarm -> rules.isTold(alarm.asEvent()) && !rules.isOwnFailure(alarm))
                 .forEach(alarm -> notices.put(
                         alarm.key(),
-                        FaultNotificationState.open(alarm.asEvent(), alarm.cause().since())
+                        FaultNotificationState.open(
+                                        alarm.asEvent(), alarm.cause().since())
                                 .of(alarm)
                                 .toldAt(now)));
         followEnds(alarms, now);
@@ -213,7 +214,9 @@ public final class NotificationTracker {
         if (known != null) {
             notices.put(alarm.key(), known.goesOn(event).of(alarm));
         } else if (rules.isTold(event)) {
-            notices.put(alarm.key(), FaultNotificationState.open(event, seen.since()).of(alarm));
+            notices.put(
+                    alarm.key(),
+                    FaultNotificationState.open(event, seen.since()).of(alarm));
             // The alarm's own wait counts as grouping, but not as a delay of the message.
             Instant since = later(seen.since(), now.minus(alarm.patience()));
             waitingSince = waitingSince.filter(since::isAfter).or(() -> Optional.of(since));

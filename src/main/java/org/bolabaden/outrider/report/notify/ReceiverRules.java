@@ -13,7 +13,8 @@ import org.bolabaden.outrider.support.observe.Event;
  * @param receiver the receiver's name, so that it is not notified of its own failures
  * @param readByPeople whether it gets one message for an incident from the whole fleet, and not each node's own view
  */
-public record ReceiverRules(String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
+public record ReceiverRules(
+        String receiver, Selection selection, NotificationReceiver.Pace pace, boolean readByPeople) {
     // The verdict has a cause for each of these. Coming at times of their own, they would make more messages of one
     // incident.
     private static final Set<String> IN_THE_VERDICT = Set.of(

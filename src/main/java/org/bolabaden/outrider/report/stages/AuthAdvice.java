@@ -22,8 +22,8 @@ record AuthAdvice(RoutingStage discovery) {
     HostNameFault addedTo(HostNameFault name) {
         RequestPathStepFault fault = name.fault();
         return remedy(name.host(), fault.why())
-                .map(next ->
-                        new RequestPathStepFault(fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
+                .map(next -> new RequestPathStepFault(
+                        fault.step(), fault.kind(), fault.title(), fault.why(), next, fault.outage()))
                 .map(better -> new HostNameFault(name.host(), name.service(), better))
                 .orElse(name);
     }

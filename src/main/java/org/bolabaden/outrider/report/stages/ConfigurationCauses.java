@@ -136,10 +136,15 @@ final class ConfigurationCauses {
         return switch (provider) {
             case DnsSettings.Cloudflare cloudflare ->
                 "put a token that may edit the zone into "
-                        + cloudflare.tokenFile().map(ConfigExcerptRedactor::missing).orElse("CF_API_TOKEN");
+                        + cloudflare
+                                .tokenFile()
+                                .map(ConfigExcerptRedactor::missing)
+                                .orElse("CF_API_TOKEN");
             case DnsSettings.Rfc2136 server ->
                 "put the key that may update " + server.zone() + " into "
-                        + server.keyFile().map(ConfigExcerptRedactor::missing).orElse("a file, and name that in dns.key_file");
+                        + server.keyFile()
+                                .map(ConfigExcerptRedactor::missing)
+                                .orElse("a file, and name that in dns.key_file");
         };
     }
 

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.fleet.peers.Peers;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.fleet.watch.CopyUnreadyReason;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudgets;
 import org.bolabaden.outrider.health.sentinel.DataLoss;
 import org.bolabaden.outrider.health.verdicts.BackendHealth;
 import org.bolabaden.outrider.health.verdicts.BackendVerdict;
@@ -91,7 +91,9 @@ final class NodeStateCollector {
                 downSince(),
                 List.copyOf(failures),
                 edge,
-                usesFinders() ? new DetectedCauses(List.copyOf(found), names.found(), checkFaults()) : DetectedCauses.NONE);
+                usesFinders()
+                        ? new DetectedCauses(List.copyOf(found), names.found(), checkFaults())
+                        : DetectedCauses.NONE);
     }
 
     /** Traefik has no router for a container until its health check passes, so such a copy is among the gone ones. */

@@ -48,7 +48,8 @@ final class RequestPathFaultCollector {
     private final List<VerdictInput.OfName> ofOwners;
     private @Nullable Map<String, List<Service>> servicesByHost;
 
-    RequestPathFaultCollector(QueryableStages stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
+    RequestPathFaultCollector(
+            QueryableStages stages, Plan plan, Map<BackendId, BackendHealth> health, EventSilences planned) {
         this.stages = stages;
         this.plan = plan;
         this.health = health;

@@ -34,16 +34,16 @@ record SiteDrain(QueryableStages stages, Service site) {
      *
      * @throws DrainRefusedException if the request has a message that no visitor could be shown
      */
-    static Optional<SiteDrain> of(QueryableStages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
+    static Optional<SiteDrain> of(
+            QueryableStages stages, DrainTarget target, DrainRequest request, Consumer<String> warnings)
             throws DrainRefusedException {
         Optional<Service> service = Optional.empty();
         if (target instanceof DrainTarget.OfService named) {
             service = stages.services().service(named.service());
             if (service.isEmpty()) {
-                warnings.accept(
-                        target
-                                + " is served by TLS passthrough, so its last copy keeps serving; stop its"
-                                        + " container to take the site offline");
+                warnings.accept(target
+                        + " is served by TLS passthrough, so its last copy keeps serving; stop its"
+                        + " container to take the site offline");
             }
         }
         Optional<SiteDrain> site = service.filter(

@@ -162,7 +162,8 @@ public final class TraefikSessions {
     }
 
     /** Describes this node's container behind a route. Discovery knows whether it gets new requests. */
-    private static Drained labelled(DiscoveredRoute route, boolean wholeHost, QueryableStages stages, TraefikConfig traefik) {
+    private static Drained labelled(
+            DiscoveredRoute route, boolean wholeHost, QueryableStages stages, TraefikConfig traefik) {
         Stream<Router> ofHost = traefik.http().routers().values().stream()
                 .filter(router -> wholeHost
                         && !router.isOwn()

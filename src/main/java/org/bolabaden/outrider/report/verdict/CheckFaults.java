@@ -2,8 +2,8 @@ package org.bolabaden.outrider.report.verdict;
 
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.budget.EdgeLatency;
+import org.bolabaden.outrider.health.budget.EdgeProbeBudget;
 import org.bolabaden.outrider.health.probe.FailureReason;
 
 /** Recognises health checks that failed for a reason outside the checked backend. */

@@ -146,7 +146,8 @@ public final class RequestPathTracer {
         if (destination.isEmpty()) {
             return StepResult.unknown(
                     step,
-                    step == RequestPathStep.CONTAINER ? NOT_REACHED
+                    step == RequestPathStep.CONTAINER
+                            ? NOT_REACHED
                             : "the host name has no working router, so no node serves it");
         }
         Destination to = destination.get();

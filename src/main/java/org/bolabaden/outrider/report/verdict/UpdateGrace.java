@@ -52,7 +52,8 @@ public record UpdateGrace(Set<String> containers, Set<String> updating, Set<Stri
             case NODE -> hasOnlyLostCopies(cause.subject(), facts, updating);
             case NAME ->
                 facts.names().stream()
-                        .filter(name -> HostNameFaultCauses.subject(name.fault()).equals(cause.subject()))
+                        .filter(name ->
+                                HostNameFaultCauses.subject(name.fault()).equals(cause.subject()))
                         .allMatch(name -> isOfAContainer(name) && updating.containsAll(name.services()));
             default ->
                 OF_ONE_COPY.contains(cause.kind())

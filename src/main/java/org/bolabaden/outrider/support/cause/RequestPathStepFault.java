@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.observe.PrintableText;
  * @param next the remedy, in whole sentences
  * @param outage false where visitors may be served all the same, as behind a CDN that accepts any certificate
  */
-public record RequestPathStepFault(RequestPathStep step, String kind, String title, String why, String next, boolean outage) {
+public record RequestPathStepFault(
+        RequestPathStep step, String kind, String title, String why, String next, boolean outage) {
 
     /** The kind of fault that ends by itself: the name's certificate is being ordered. */
     public static final String AWAITED = "order_awaited";

@@ -37,8 +37,8 @@ public final class StateWriter {
         try {
             writing.write();
             if (behind) {
-                events.emit(Event.info("state_written").reason("the state file is writable again"
-                        + " (resolved: " + consequence + ")"));
+                events.emit(Event.info("state_written")
+                        .reason("the state file is writable again" + " (resolved: " + consequence + ")"));
             }
             behind = false;
         } catch (IOException failed) {

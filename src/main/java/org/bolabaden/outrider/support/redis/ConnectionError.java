@@ -7,8 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
-import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+import org.bolabaden.outrider.support.observe.PrintableText;
 
 /** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {

@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
  * @param tls {@link HealthCheckTlsSettings#OFF} for plain TCP
  * @param use when the login is sent
  */
-public record ConnectionTarget(Endpoint address, Optional<LoginCredentials> login, HealthCheckTlsSettings tls, LoginUse use) {
+public record ConnectionTarget(
+        Endpoint address, Optional<LoginCredentials> login, HealthCheckTlsSettings tls, LoginUse use) {
     /** Says when a configured login is sent to the server. */
     public enum LoginUse {
         /** The login is required: the connection fails if the server refuses it. */

@@ -108,8 +108,8 @@ public final class EnvironmentFile {
         if (written.startsWith("'") || written.startsWith("\"")) {
             Matcher quoted = QUOTED.matcher(written);
             if (!quoted.matches()) {
-                throw new IOException(place(at) + ": the value does not end with a matching quote, expected one"
-                        + " at each end");
+                throw new IOException(
+                        place(at) + ": the value does not end with a matching quote, expected one" + " at each end");
             }
             return quoted.group(2).strip();
         }

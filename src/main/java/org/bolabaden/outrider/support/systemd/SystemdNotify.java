@@ -112,7 +112,8 @@ public final class SystemdNotify implements AutoCloseable {
         String fault =
                 switch (commands.run(command(assignments), environment, limit)) {
                     case ProcessRunner.Result.Ended ended when ended.exit() == 0 -> null;
-                    case ProcessRunner.Result.Ended ended -> PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
+                    case ProcessRunner.Result.Ended ended ->
+                        PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
                     case ProcessRunner.Result.TimedOut late ->
                         PROGRAM + " did not end within " + late.limit().toSeconds() + " s";
                     case ProcessRunner.Result.NotStarted missing ->

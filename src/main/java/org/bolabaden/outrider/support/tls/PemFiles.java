@@ -72,7 +72,8 @@ public final class PemFiles {
         private final Purpose purpose;
 
         UnreadableException(Purpose purpose, Path file, Exception cause) {
-            super((cause instanceof NoSuchFileException ? ConfigExcerptRedactor.missing(file) : file) + ": " + describe(cause));
+            super((cause instanceof NoSuchFileException ? ConfigExcerptRedactor.missing(file) : file) + ": "
+                    + describe(cause));
             this.purpose = purpose;
         }
 

@@ -51,8 +51,7 @@ class HaproxyCertificateSocketTest {
 
             // A transaction that an Outrider left open when it was killed.
             runtime.say("set ssl cert "
-                    + certificates.resolve(
-                            PemBundleCodec.fileName(first.facts().names())) + " <<\n" + first.chainPem()
+                    + certificates.resolve(PemBundleCodec.fileName(first.facts().names())) + " <<\n" + first.chainPem()
                     + first.keyPem());
             socket.follow(List.of(wild, renewed));
             assertThat(shown("shop.example.org")).contains(renewed.chainPem());

@@ -223,7 +223,8 @@ class OutputsReloadTest {
         node.later(Duration.ofSeconds(10));
         node.outcome = new Outcome.Live(Duration.ofMillis(9));
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
-        assertThat(node.reason("output_recovered")).isEqualTo(template.output() + ": the proxy has loaded this file now");
+        assertThat(node.reason("output_recovered"))
+                .isEqualTo(template.output() + ": the proxy has loaded this file now");
         assertThat(node.told()).as("nothing was written").containsExactly("output_recovered");
     }
 

@@ -92,7 +92,8 @@ public final class Renderings {
     /** This node's copy of that site is busy, and shares its visitors. They come back at that edge. */
     public Renderings sharing(String site, String edge) {
         URI url = URI.create(edge);
-        NodeForwardingConfig.Target own = new NodeForwardingConfig.Target(new NodeName(node), EdgeScheme.HTTPS, url, Endpoint.of(url));
+        NodeForwardingConfig.Target own =
+                new NodeForwardingConfig.Target(new NodeName(node), EdgeScheme.HTTPS, url, Endpoint.of(url));
         forwarding = NodeForwardingConfig.NONE.withWaysBack(Map.of(new ServiceName(site), List.of(own)));
         return this;
     }

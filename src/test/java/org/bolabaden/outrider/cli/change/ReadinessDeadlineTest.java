@@ -17,7 +17,8 @@ class ReadinessDeadlineTest {
 
     @Test
     void aContainerThatNeverStopsStartingIsGivenUp() {
-        assertThat(ReadinessDeadline.USUAL.after(Duration.ofMinutes(15), true).isOver()).isTrue();
+        assertThat(ReadinessDeadline.USUAL.after(Duration.ofMinutes(15), true).isOver())
+                .isTrue();
     }
 
     @Test

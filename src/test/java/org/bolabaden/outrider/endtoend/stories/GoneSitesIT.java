@@ -138,7 +138,8 @@ class GoneSitesIT {
                     .formatted(other.privateAddress(), NodeOutrider.API_PORT);
             assertThat(peer.ask(other, Visit.of(url).by("DELETE")).status()).isEqualTo(401);
         }
-        assertThat(other.outrider().run("forget", "blog.example.org").text()).contains("these can be forgotten: shop.example.org");
+        assertThat(other.outrider().run("forget", "blog.example.org").text())
+                .contains("these can be forgotten: shop.example.org");
 
         assertThat(other.outrider().run("forget", "shop.example.org").text()).contains("is forgotten on all nodes");
 

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.support.names.ClaimedHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,7 +96,8 @@ class ClaimTest {
         "OTHER, NONE, true",
         "NONE, NONE, true"
     })
-    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(GuardMiddlewareKind one, GuardMiddlewareKind other, boolean twins) {
+    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(
+            GuardMiddlewareKind one, GuardMiddlewareKind other, boolean twins) {
         Claim first = of(ALDER, "shop", 5)
                 .guard(new Claim.Guard(List.of(), one, false))
                 .build();

@@ -10,8 +10,8 @@ import static org.bolabaden.outrider.fleet.ownership.Claims.published;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.config.registry.Registry;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,7 +220,8 @@ class NameOwnersTest {
     @Test
     void copiesTakeTurnsByAgeOrInTheOrderOfNodes() {
         Claim older = of(CEDAR, "ledger", 1).copies(ReplicaMode.ONE_AT_A_TIME).build();
-        Claim newer = of(ALDER, "ledger-spare", 2).copies(ReplicaMode.ONE_AT_A_TIME).build();
+        Claim newer =
+                of(ALDER, "ledger-spare", 2).copies(ReplicaMode.ONE_AT_A_TIME).build();
 
         assertThat(decide(newer, older).served()).containsExactly(List.of(older, newer));
         files = Claims.registry(ALDER, CEDAR);

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
-import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
+import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
 import org.bolabaden.outrider.fleet.routing.names.RequestedName;
 import org.bolabaden.outrider.fleet.routing.reports.ClaimAgeReport;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
@@ -395,7 +395,8 @@ class GoneNamesTest {
     void anOwnerOfAnEarlierReleaseSaysNothingSoItsNameIsForgottenAfterTenMinutes() throws Exception {
         owner.up = false;
         OfferedRoute stopped = Offers.route("shop.example.org").gone(now);
-        other.node.hears(new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE));
+        other.node.hears(
+                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE));
         after(Duration.ofMinutes(9));
         assertThat(other.down()).containsExactly("shop.example.org");
 

@@ -29,7 +29,8 @@ class LocalWhileDockerIsSilentTest {
     void theContainerStaysAtHomeUntilDockerSaysOtherwise(boolean savedByAnEarlierRelease, @TempDir Path directory)
             throws Exception {
         DecidingNode node = new DecidingNode(Offers.HERE, directory, Offers.NOW);
-        RoutingDecision first = node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
+        RoutingDecision first =
+                node.lists(PRINTER.formatted(false)).reads(TRAEFIK).decides(Offers.NOW);
         new RoutingFiles(directory, _ -> {})
                 .save(first.discovered().orElseThrow().saved());
         if (savedByAnEarlierRelease) {

@@ -29,7 +29,8 @@ class LostStateTest {
     private static final Instant YESTERDAY = NOW.minusSeconds(86_400);
     private static final Instant AN_HOUR_AGO = NOW.minusSeconds(3_600);
     private static final ClaimAgeReport JUST_BEGUN = new ClaimAgeReport(Optional.of(NOW), List.of());
-    private static final LocalRoutingReport NOTHING_YET = new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
+    private static final LocalRoutingReport NOTHING_YET =
+            new LocalRoutingReport(Optional.empty(), List.of(), JUST_BEGUN);
 
     private static final PublishedService SITE =
             new PublishedService(Section.HTTP, "ledger.example.org", 0, 8080, Optional.empty());
@@ -116,7 +117,8 @@ class LostStateTest {
     void aStoppedOwnerWithAGuardStillCompetesByItsAge() {
         OfferedRoute guarded = Offers.allowing(Offers.route("ledger.example.org"), "10.0.0.0/8");
         OfferedRoute stopped = guarded.since(YESTERDAY).gone(NOW);
-        LocalRoutingReport node1 = new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
+        LocalRoutingReport node1 =
+                new LocalRoutingReport(Optional.of(Offers.at("10.8.0.1", stopped)), List.of(), ClaimAgeReport.NONE);
 
         assertThat(node2.hears(node1).decides(NOW).report().ages().remembered())
                 .extracting(ClaimAge::since)
@@ -153,7 +155,8 @@ class LostStateTest {
 
     @Test
     void noAgeIsToldForAPort() {
-        LocalRoutingReport node1 = new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)), ClaimAgeReport.NONE);
+        LocalRoutingReport node1 =
+                new LocalRoutingReport(Optional.empty(), List.of(db("shop", YESTERDAY)), ClaimAgeReport.NONE);
 
         assertThat(node2.runs(db("blog", AN_HOUR_AGO))
                         .hears(node1)

@@ -46,7 +46,8 @@ class RouterFileTest {
     void noElementHasANameThatALabelCouldHave() {
         assertThatIllegalArgumentException().isThrownBy(() -> OwnRouter.http("a", RULE, 1, "noop@internal"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new RouterFileText("").define(ConfigElementKind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
+                .isThrownBy(
+                        () -> new RouterFileText("").define(ConfigElementKind.HTTP_MIDDLEWARE, "strip-www", Map.of()));
     }
 
     @Test

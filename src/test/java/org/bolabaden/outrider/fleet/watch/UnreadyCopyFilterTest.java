@@ -59,8 +59,8 @@ class UnreadyCopyFilterTest {
     }
 
     private void docker(Kind kind, Endpoint at) {
-        changes = List.of(
-                new ContainerInTransition(kind, now, Set.of("shop@docker shop.example.org"), Set.of(), Set.of(at.host())));
+        changes = List.of(new ContainerInTransition(
+                kind, now, Set.of("shop@docker shop.example.org"), Set.of(), Set.of(at.host())));
         follow();
     }
 

@@ -11,8 +11,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.config.registry.DiscoveredServices;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.health.weights.PoolBalancingConfig;
@@ -140,7 +140,15 @@ final class SimulatedNode {
         }
         pool.step(
                 new WeightedPool.Facts(
-                        twins, Map.of(), Set.of(), waiting, RULES, true, true, twinsFillUp, PoolBalancingConfig.BY_REGISTRY),
+                        twins,
+                        Map.of(),
+                        Set.of(),
+                        waiting,
+                        RULES,
+                        true,
+                        true,
+                        twinsFillUp,
+                        PoolBalancingConfig.BY_REGISTRY),
                 now);
         if (pool.wantsRace() && race.isEmpty()) {
             double twin = IntStream.range(0, open.length)

@@ -29,8 +29,8 @@ class FailoverRiskReporterTest {
     @Test
     void wrongSettingsOfReplicasAndSentinelsAreCausesUntilTheyAreMended() throws Exception {
         RedisSecurity security = RedisSecurity.redisPassword(PASSWORD);
-        Optional<LoginCredentials> login =
-                Optional.of(new LoginCredentials(Optional.empty(), Files.writeString(directory.resolve("password"), PASSWORD)));
+        Optional<LoginCredentials> login = Optional.of(
+                new LoginCredentials(Optional.empty(), Files.writeString(directory.resolve("password"), PASSWORD)));
         try (RedisFleet fleet = RedisFleet.in(directory).security(security).start();
                 FollowingStage following = FollowingStage.of(
                         directory,

@@ -46,7 +46,8 @@ final class FollowingStage implements AutoCloseable {
     private final List<Told> told = new CopyOnWriteArrayList<>();
     private final PrimaryStage stage;
 
-    private FollowingStage(Path state, Consumer<Map<ServiceName, Primary>> watcher, List<SinglePrimaryService> watches) {
+    private FollowingStage(
+            Path state, Consumer<Map<ServiceName, Primary>> watcher, List<SinglePrimaryService> watches) {
         stage = new PrimaryStage(
                 connector,
                 state,
@@ -86,7 +87,8 @@ final class FollowingStage implements AutoCloseable {
     }
 
     /** The watcher is told all that comes into force, one after the other. */
-    static FollowingStage watched(Path state, Consumer<Map<ServiceName, Primary>> watcher, SinglePrimaryService... watches) {
+    static FollowingStage watched(
+            Path state, Consumer<Map<ServiceName, Primary>> watcher, SinglePrimaryService... watches) {
         return new FollowingStage(state, watcher, List.of(watches));
     }
 
@@ -131,7 +133,8 @@ final class FollowingStage implements AutoCloseable {
         return new Endpoint("127.0.0.1", port);
     }
 
-    static Optional<LoginCredentials> login(Path directory, String name, Optional<RedisSecurity.Login> login) throws Exception {
+    static Optional<LoginCredentials> login(Path directory, String name, Optional<RedisSecurity.Login> login)
+            throws Exception {
         Path file = directory.resolve(name);
         if (login.isPresent()) {
             Files.writeString(file, login.get().password() + "\n");

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.Primary;
+import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.PrimaryStateFile;
 import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
-import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.observe.Event;
@@ -72,7 +72,8 @@ class PrimaryTrackerTest {
     }
 
     private void signal(SentinelUpdate signal) {
-        board.accept(new PrimarySignalMessage(SERVICE, signal)).ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
+        board.accept(new PrimarySignalMessage(SERVICE, signal))
+                .ifPresent(step -> seen.addAll(PrimaryEvents.seen(step)));
     }
 
     private void names(int sentinel, Endpoint primary, int epoch) {
@@ -339,7 +340,9 @@ class PrimaryTrackerTest {
     }
 
     private boolean matters(SentinelUpdate signal) {
-        return board.accept(new PrimarySignalMessage(SERVICE, signal)).orElseThrow().matters();
+        return board.accept(new PrimarySignalMessage(SERVICE, signal))
+                .orElseThrow()
+                .matters();
     }
 
     @Test

@@ -119,7 +119,8 @@ class RedisConnectorTest {
         Path password = Files.writeString(directory.resolve("password"), "of-redis-alone\n");
         try (RedisProcess redis = RedisProcess.start(directory, RedisSecurity.none(), Optional.empty(), List.of())) {
             for (Optional<String> user : List.of(Optional.<String>empty(), Optional.of("app"))) {
-                ConnectionTarget place = place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(user, password)));
+                ConnectionTarget place =
+                        place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(user, password)));
 
                 RedisConnection link = dial(place);
 
@@ -137,8 +138,8 @@ class RedisConnectorTest {
             ask(admin, "ACL", "SETUSER", "app", "on", ">of-app", "+@all");
             ask(admin, "ACL", "SETUSER", "default", "-@all");
 
-            RedisConnection link =
-                    dial(place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(Optional.of("app"), password))));
+            RedisConnection link = dial(
+                    place("127.0.0.1", redis.port(), Optional.of(new LoginCredentials(Optional.of("app"), password))));
 
             assertThat(ask(link, "ACL", "WHOAMI")).isEqualTo("app");
         }
@@ -178,7 +179,10 @@ class RedisConnectorTest {
     void whatIsWrongIsSaidInWords() {
         assertThat(why(place("nowhere", 6_379, Optional.empty()))).isEqualTo("its name is not found");
         assertThat(why(place("127.0.0.1", FreePorts.next(), Optional.empty()))).isEqualTo("connection refused");
-        assertThat(why(place("127.0.0.1", 6_379, Optional.of(new LoginCredentials(Optional.empty(), directory.resolve("none"))))))
+        assertThat(why(place(
+                        "127.0.0.1",
+                        6_379,
+                        Optional.of(new LoginCredentials(Optional.empty(), directory.resolve("none"))))))
                 // A directory of the test's name might be a secret, as far as anybody can tell.
                 .endsWith("/none: no such file");
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
+import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.TestAuthority;
 import org.bolabaden.outrider.config.registry.AllowedAddressPolicy;
 import org.bolabaden.outrider.config.registry.Backend;
@@ -184,7 +184,9 @@ class CertificateWatchTest {
             assertThat(rechecked).containsExactly(container);
 
             now += Duration.ofSeconds(2).toNanos();
-            assertThat(look(own).values()).extracting(RequestPathStepFault::kind).containsExactly("expired");
+            assertThat(look(own).values())
+                    .extracting(RequestPathStepFault::kind)
+                    .containsExactly("expired");
             assertThat(asked).hasSize(2);
             assertThat(edge.causes(Instant.now())).isEmpty();
             assertThat(own.requests()).isEmpty();
@@ -204,7 +206,9 @@ class CertificateWatchTest {
             look(own);
             now += Duration.ofSeconds(1).toNanos();
 
-            assertThat(look(own).values()).extracting(RequestPathStepFault::kind).containsExactly("expired");
+            assertThat(look(own).values())
+                    .extracting(RequestPathStepFault::kind)
+                    .containsExactly("expired");
         }
     }
 

@@ -57,8 +57,8 @@ final class SharedPhone {
         }
 
         void restart() {
-            tracker =
-                    new NotificationTracker(name, new ReceiverRules("phone", NotificationReceiver.Selection.DEFAULT, pace, true), now());
+            tracker = new NotificationTracker(
+                    name, new ReceiverRules("phone", NotificationReceiver.Selection.DEFAULT, pace, true), now());
             tracker.resume(causes, now());
             runs = true;
         }

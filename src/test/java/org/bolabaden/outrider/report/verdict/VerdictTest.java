@@ -111,8 +111,8 @@ class VerdictTest {
 
     @Test
     void aCertificateThatIsOnItsWayDoesNotHideTheFaultOfItsContainer() {
-        RequestPathStepFault ordering =
-                new RequestPathStepFault(RequestPathStep.CERTIFICATE, RequestPathStepFault.AWAITED, "no certificate yet", "", "wait", false);
+        RequestPathStepFault ordering = new RequestPathStepFault(
+                RequestPathStep.CERTIFICATE, RequestPathStepFault.AWAITED, "no certificate yet", "", "wait", false);
         VerdictInput.OfName awaited = new VerdictInput.OfName(new HostNameFault("www", ordering), "a", List.of("www"));
 
         Verdict verdict = of(

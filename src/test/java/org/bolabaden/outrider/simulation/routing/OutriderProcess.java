@@ -11,10 +11,10 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughFile;
 import org.bolabaden.outrider.fleet.peers.NodeReport;
 import org.bolabaden.outrider.fleet.peers.NodeReportJson;
-import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.FleetRouting;
-import org.bolabaden.outrider.fleet.routing.RoutingDecision;
+import org.bolabaden.outrider.fleet.routing.FleetRoutingInput;
 import org.bolabaden.outrider.fleet.routing.RoutingCarryOver;
+import org.bolabaden.outrider.fleet.routing.RoutingDecision;
 import org.bolabaden.outrider.fleet.routing.reports.LocalRoutingReport;
 import org.bolabaden.outrider.fleet.routing.saved.SavedRouting;
 import org.bolabaden.outrider.health.drain.LocalDrains;
@@ -40,7 +40,8 @@ final class OutriderProcess {
      * @param heard the JSON of the peers' reports
      * @param seen the containers at the last reading of Traefik
      */
-    record Decision(FleetRoutingInput facts, RoutingDecision routing, Map<NodeName, String> heard, List<Instance> seen) {}
+    record Decision(
+            FleetRoutingInput facts, RoutingDecision routing, Map<NodeName, String> heard, List<Instance> seen) {}
 
     /** Starts with the machine's state directory, and makes the first decision from it. */
     OutriderProcess(Machine machine, SimulatedFleet fleet) {

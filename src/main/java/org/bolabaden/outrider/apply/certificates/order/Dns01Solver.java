@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeFailures;
 import org.bolabaden.outrider.apply.certificates.order.acme.ChallengeSolver;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
-import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.dns.update.TxtPropagationWait;
 import org.bolabaden.outrider.apply.dns.update.TxtRecords;
 import org.bolabaden.outrider.apply.dns.update.ZoneException;
@@ -37,7 +37,8 @@ final class Dns01Solver implements ChallengeSolver {
      *
      * @param test the self-test of HTTP-01, if DNS-01 stands in for that
      */
-    Dns01Solver(CertificateDomains names, ChallengeTxtRecords texts, Waiting waiting, Optional<Http01SelfTestResult> test) {
+    Dns01Solver(
+            CertificateDomains names, ChallengeTxtRecords texts, Waiting waiting, Optional<Http01SelfTestResult> test) {
         this.names = names;
         this.texts = texts;
         this.waiting = waiting;

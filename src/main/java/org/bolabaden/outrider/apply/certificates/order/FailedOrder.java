@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
-import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 
@@ -60,7 +60,8 @@ record FailedOrder(
                 failure.reason(),
                 failure.remedy(),
                 failure.challenge(),
-                TimeComparisons.greatest(now, before.map(FailedOrder::forgivenAt).orElse(now))
+                TimeComparisons.greatest(
+                                now, before.map(FailedOrder::forgivenAt).orElse(now))
                         .plus(RetryTimes.FORGIVENESS));
     }
 }

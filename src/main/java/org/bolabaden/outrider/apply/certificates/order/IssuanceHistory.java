@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 record IssuanceHistory(
         Optional<Instant> lastIssued, List<Instant> counted, Optional<Instant> first, Optional<FailedOrder> refusal) {
     static final Duration KEPT = Duration.ofDays(14);
-    static final IssuanceHistory EMPTY = new IssuanceHistory(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+    static final IssuanceHistory EMPTY =
+            new IssuanceHistory(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
     private static final int MAX = 20;
 

@@ -87,7 +87,8 @@ final class OrderHistory {
         stuck.remove(names);
         add(
                 names,
-                new IssuanceHistory(lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
+                new IssuanceHistory(
+                        lost, lost.stream().toList(), first ? lost : Optional.empty(), Optional.of(refusal)));
     }
 
     /** Returns true if DNS-01 does not work for these names. A provider's single failure may be an accident. */

@@ -94,11 +94,13 @@ final class OrderLimits {
         Instant at =
                 switch (occasion) {
                     case DUE -> RetryTimes.unchanged(failure, held);
-                    case CHANGED -> TimeComparisons.least(RetryTimes.changed(failure), RetryTimes.unchanged(failure, held));
+                    case CHANGED ->
+                        TimeComparisons.least(RetryTimes.changed(failure), RetryTimes.unchanged(failure, held));
                     case FORCED -> failure.at();
                 };
         return new EarliestOrderTime(
-                        at, "the fleet is backing off after a failed request; 'outrider certificates --renew NAME'"
+                        at,
+                        "the fleet is backing off after a failed request; 'outrider certificates --renew NAME'"
                                 + " asks the CA at once")
                 .orLater(new EarliestOrderTime(failure.retryAfter(), "the CA has asked the fleet to wait"));
     }
@@ -109,8 +111,8 @@ final class OrderLimits {
      */
     private static Optional<EarliestOrderTime> spacing(IssuanceHistory history, CertificateFacts held) {
         return history.lastIssued()
-                .map(last -> last.plus(
-                        TimeComparisons.least(DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
+                .map(last -> last.plus(TimeComparisons.least(
+                        DAY, Duration.between(last, held.notAfter()).dividedBy(4))))
                 .map(at -> new EarliestOrderTime(at, "a certificate was issued less than a day ago"));
     }
 

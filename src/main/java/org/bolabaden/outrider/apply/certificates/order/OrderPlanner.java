@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.apply.certificates.order.OrderLimits.Occasion;
 import org.bolabaden.outrider.apply.certificates.order.acme.AcmeClient;
-import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.fleet.certificates.CertificateDomains;
@@ -179,7 +179,8 @@ final class OrderPlanner {
                         retested(set.names())
                                 .map(refusal -> new OrderQueue(set.names(), own, input, now)
                                         .retestAt(retests.due(set.names(), refusal)))
-                                .map(retest -> TimeComparisons.least(turn.at(), TimeComparisons.greatest(retest, pace(set.names()))))
+                                .map(retest -> TimeComparisons.least(
+                                        turn.at(), TimeComparisons.greatest(retest, pace(set.names()))))
                                 .orElse(turn.at())));
         return times;
     }

@@ -130,8 +130,8 @@ final class OrderQueue {
         return Optional.ofNullable(own.stuck().get(names)).map(failure -> {
             Duration wait = RETRIES.after(failure.count());
             return new EarliestOrderTime(
-                    TimeComparisons.greatest(failure.at().plus(wait), failure.retryAfter()), "this node is backing off after a"
-                            + " failed request");
+                    TimeComparisons.greatest(failure.at().plus(wait), failure.retryAfter()),
+                    "this node is backing off after a" + " failed request");
         });
     }
 }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.apply.certificates.FleetCertificates;
 import org.bolabaden.outrider.apply.certificates.CertificateWithKey;
+import org.bolabaden.outrider.apply.certificates.FleetCertificates;
+import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01Solver;
 import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
-import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
 import org.bolabaden.outrider.apply.certificates.order.acme.TimeComparisons;
 import org.bolabaden.outrider.apply.certificates.order.wanted.RequiredCertificate;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
@@ -231,7 +231,8 @@ final class OrderRunner {
         return true;
     }
 
-    private Http01Solver httpAnswers(Http01SelfTestResult test, boolean refused, NodeSettings settings, ChallengePath path) {
+    private Http01Solver httpAnswers(
+            Http01SelfTestResult test, boolean refused, NodeSettings settings, ChallengePath path) {
         Optional<Duration> takeover = Http01Solver.needsPort(path.barrier(), test, refused)
                 ? Optional.of(hearing(settings).plus(challengeTypes.fetcher().loading()))
                 : Optional.empty();

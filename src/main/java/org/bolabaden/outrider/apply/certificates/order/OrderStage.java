@@ -31,8 +31,8 @@ import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
 import org.bolabaden.outrider.support.observe.Heartbeat;
 import org.bolabaden.outrider.support.observe.MemoizedResult;
-import org.bolabaden.outrider.support.observe.SampledMeters;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.SampledMeters;
 
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
@@ -115,7 +115,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
         this.challengeRoute = new ChallengeRoute(publicVertx, routers, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
-        this.orderer = new PeriodicWorker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
+        this.orderer =
+                new PeriodicWorker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
         this.follower = new PeriodicWorker(
                 "certificate-challenges", AT_REST.multipliedBy(2), AT_REST, Duration.ZERO, this::follow, fault);
     }
@@ -163,9 +164,9 @@ public final class OrderStage implements Stage, CertificateOrderer {
             rounds = Optional.of(new OrderRunner(fleet, challengeTypes.get(), outcomes, follower::wake, orderer::wake));
         }
         Duration pause = desk.isPresent() ? rounds.get().round(desk.get(), now.settings(), path(now)) : AT_REST;
-        outcomes.failing(
-                desk.map(open -> OrderStatusList.failing(open.book(), open.watch().now()))
-                        .orElse(Set.of()));
+        outcomes.failing(desk.map(open ->
+                        OrderStatusList.failing(open.book(), open.watch().now()))
+                .orElse(Set.of()));
         return pause;
     }
 
@@ -209,7 +210,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
 
     @Override
     public List<Order> orders() {
-        return desk.map(open -> OrderStatusList.of(open.book(), open.watch().now())).orElse(List.of());
+        return desk.map(open -> OrderStatusList.of(open.book(), open.watch().now()))
+                .orElse(List.of());
     }
 
     private Stream<CertificateDomains> failing() {

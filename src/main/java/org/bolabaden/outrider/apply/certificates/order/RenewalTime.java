@@ -41,7 +41,9 @@ final class RenewalTime {
      * prevents an order for its names.
      */
     static Instant lastCall(CertificateFacts certificate) {
-        return certificate.notAfter().minus(TimeComparisons.least(life(certificate).dividedBy(6), LAST_DAYS));
+        return certificate
+                .notAfter()
+                .minus(TimeComparisons.least(life(certificate).dividedBy(6), LAST_DAYS));
     }
 
     static Duration life(CertificateFacts certificate) {

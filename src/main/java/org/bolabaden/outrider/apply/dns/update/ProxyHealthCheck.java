@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.settings.DnsSettings.EdgeCheck;
 import org.bolabaden.outrider.support.http.VertxHttpClient;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 
 /**
  * Checks this node's own proxies the way a client reaches them, or else follows the sidecar's verdict on them. It has its own thread, so that a slow DNS provider
@@ -97,8 +97,8 @@ final class ProxyHealthCheck implements AutoCloseable {
                             .setHost(name));
             HttpClientOptions trustAll =
                     new HttpClientOptions().setTrustAll(true).setVerifyHost(false);
-            int status =
-                    VertxHttpClient.await(web.send(request, "", trustAll), DEADLINE).status();
+            int status = VertxHttpClient.await(web.send(request, "", trustAll), DEADLINE)
+                    .status();
             return check.status().filter(good -> !good.contains(status)).map(bad -> "HTTP " + status);
         } catch (IOException silent) {
             return Optional.of(String.valueOf(silent.getMessage()));

@@ -67,10 +67,9 @@ final class Rfc2136TxtRecords implements TxtRecords {
             if (!zone.update(
                     List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
                     List.of(WireRecord.text(text.name(), text.value(), TTL)))) {
-                throw new IOException(
-                        text.name()
-                                + " is a CNAME, expected none; the ACME client lego can follow CNAMEs"
-                                + " (docs/certificates.md#wildcards-at-any-dns-provider)");
+                throw new IOException(text.name()
+                        + " is a CNAME, expected none; the ACME client lego can follow CNAMEs"
+                        + " (docs/certificates.md#wildcards-at-any-dns-provider)");
             }
         } catch (IOException failed) {
             throw failure(failed);

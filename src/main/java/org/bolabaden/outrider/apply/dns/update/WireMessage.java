@@ -32,7 +32,8 @@ final class WireMessage {
 
     private static byte[] message(
             int id, int flags, String name, int type, List<WireRecord> second, List<WireRecord> third) {
-        DnsWireFormat out = new DnsWireFormat().u16(id).u16(flags).u16(1).u16(second.size()).u16(third.size());
+        DnsWireFormat out =
+                new DnsWireFormat().u16(id).u16(flags).u16(1).u16(second.size()).u16(third.size());
         out.u16(0).name(name).u16(type).u16(WireRecord.IN);
         second.forEach(record -> record.write(out));
         third.forEach(record -> record.write(out));

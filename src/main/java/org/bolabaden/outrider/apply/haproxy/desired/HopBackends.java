@@ -11,9 +11,9 @@ import org.bolabaden.outrider.apply.haproxy.socket.ActualState;
 import org.bolabaden.outrider.apply.haproxy.socket.ServerRef;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.BackendId;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.config.registry.values.Weight;
@@ -57,8 +57,10 @@ final class HopBackends {
 
     /** Returns the desired state of the hop's pools, for the servers that HAProxy already has. */
     static Stream<DesiredState.Pool> pools(Plan plan, ActualState actual) {
-        List<NodeForwardingConfig.Target> targets =
-                plan.forwarding().listener().map(NodeForwardingConfig.Listener::targets).orElse(List.of());
+        List<NodeForwardingConfig.Target> targets = plan.forwarding()
+                .listener()
+                .map(NodeForwardingConfig.Listener::targets)
+                .orElse(List.of());
         return plan.services().values().stream()
                 .flatMap(service -> Stream.concat(
                         pooled(service.service()).map(variant -> pool(service, variant, targets, actual)),
@@ -73,7 +75,10 @@ final class HopBackends {
     }
 
     private static DesiredState.Pool pool(
-            ServicePlan plan, EntryPointForwarding variant, List<NodeForwardingConfig.Target> targets, ActualState actual) {
+            ServicePlan plan,
+            EntryPointForwarding variant,
+            List<NodeForwardingConfig.Target> targets,
+            ActualState actual) {
         String name = HopBackendNames.ofPool(plan.service().name(), variant.scheme());
         return present(
                 targets.stream()

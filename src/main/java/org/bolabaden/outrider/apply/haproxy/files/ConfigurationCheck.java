@@ -120,7 +120,8 @@ public final class ConfigurationCheck implements OutputCheck {
                         + timedOut.limit().toMillis() + " ms; a host name in the file may be slow to resolve");
             case ProcessRunner.Result.NotStarted failed ->
                 List.of(output + ": cannot be checked, " + program + " does not start: " + failed.reason());
-            case ProcessRunner.Result.Stopped stopped -> List.of(output + ": was not checked, since Outrider is stopping");
+            case ProcessRunner.Result.Stopped stopped ->
+                List.of(output + ": was not checked, since Outrider is stopping");
         };
     }
 

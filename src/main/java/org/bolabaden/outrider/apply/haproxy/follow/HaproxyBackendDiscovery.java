@@ -40,7 +40,10 @@ public final class HaproxyBackendDiscovery implements CauseSource {
         this.follows = settings.followed();
         this.config = settings.config();
         this.services = FollowedServices.none(written.get().registry());
-        settings.socket().filter(_ -> follows).flatMap(HaproxyBackendDiscovery::ask).ifPresent(this::take);
+        settings.socket()
+                .filter(_ -> follows)
+                .flatMap(HaproxyBackendDiscovery::ask)
+                .ifPresent(this::take);
     }
 
     private static Optional<ActualState> ask(String socket) {

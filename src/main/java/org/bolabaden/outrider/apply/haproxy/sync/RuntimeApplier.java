@@ -17,8 +17,8 @@ import org.bolabaden.outrider.config.registry.Stage;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.TrackedFault;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,8 @@ import org.bolabaden.outrider.support.observe.ResponseCounts;
 /** Adds up what each backend's visitors got, from successive readings of HAProxy's counters. One thread writes, and any may read. */
 final class ServerResponses {
     private final TrafficListener listener;
-    private final ObservableValue<Optional<Map<BackendId, ResponseCounts>>> counts = new ObservableValue<>(Optional.empty());
+    private final ObservableValue<Optional<Map<BackendId, ResponseCounts>>> counts =
+            new ObservableValue<>(Optional.empty());
     private Map<String, ResponseCounts> byServer = Map.of();
     private final RedispatchedFailures redispatched = new RedispatchedFailures();
     private Instant lastAt = Instant.EPOCH;

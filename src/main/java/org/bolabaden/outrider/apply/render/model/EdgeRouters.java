@@ -13,10 +13,10 @@ import java.util.stream.Gatherers;
 import org.bolabaden.outrider.config.registry.ActiveCopy;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.gone.GoneNames;
@@ -97,7 +97,8 @@ final class EdgeRouters {
                 && !plan.options().countedApart()
                 && !plan.options().shared()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
-                && (variant.hopKind() != EntryPointForwarding.HopKind.HEADERS || hasProvenCertificates(others(plan, variant)));
+                && (variant.hopKind() != EntryPointForwarding.HopKind.HEADERS
+                        || hasProvenCertificates(others(plan, variant)));
     }
 
     /**
@@ -195,7 +196,11 @@ final class EdgeRouters {
      * routes can then share one router and one value.
      */
     private static String request(
-            NodeForwardingConfig.Listener listener, ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant, boolean dead) {
+            NodeForwardingConfig.Listener listener,
+            ServicePlan plan,
+            DiscoveredRoute route,
+            EntryPointForwarding variant,
+            boolean dead) {
         Service service = plan.service();
         String pool = service.name().value().equals(route.host().text())
                 ? HopBackendNames.byHost(variant.scheme())

@@ -7,10 +7,10 @@ import org.bolabaden.outrider.config.registry.Balance;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.HopSecret;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.fleet.routing.PlannedRouting;
 import org.bolabaden.outrider.plan.HopWeight;
@@ -48,7 +48,9 @@ final class HopModelFactory {
                 listener.map(NodeForwardingConfig.Listener::key).orElse(""),
                 forwarding.marks().own().map(HopSecret::header).orElse(""),
                 forwarding.marks().own().map(HopSecret::tag).orElse(""),
-                listener.flatMap(NodeForwardingConfig.Listener::ca).map(Object::toString).orElse(""),
+                listener.flatMap(NodeForwardingConfig.Listener::ca)
+                        .map(Object::toString)
+                        .orElse(""),
                 forwarding.authorities(),
                 listener.map(NodeForwardingConfig.Listener::nodes).orElse(List.of()),
                 targets.stream()
@@ -128,7 +130,10 @@ final class HopModelFactory {
     }
 
     private static HopModel.Backend pool(
-            ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant, List<NodeForwardingConfig.Target> targets) {
+            ServicePlan plan,
+            DiscoveredRoute route,
+            EntryPointForwarding variant,
+            List<NodeForwardingConfig.Target> targets) {
         Service service = plan.service();
         long checkMillis =
                 service.backends().getFirst().check().schedule().timeout().toMillis();

@@ -101,7 +101,11 @@ public final class RuleFormSelector {
     }
 
     private OfRoute ofName(
-            String host, EntryPointForwarding variant, EdgeEntryPoint entryPoint, boolean onlyHere, Optional<String> resolver) {
+            String host,
+            EntryPointForwarding variant,
+            EdgeEntryPoint entryPoint,
+            boolean onlyHere,
+            Optional<String> resolver) {
         boolean own = entryPoint.tls() || variant.tlsOptions().isPresent();
         OfRoute byName = new OfRoute(own, variant.tlsOptions().orElse(""), RuleForm.BY_NAME);
         Place at = entryPoints.get(entryPoint.entryPoint());

@@ -96,8 +96,9 @@ final class ServerModelFactory {
         Backend backend = plan.backend();
         boolean forbidden = plan.is(Order.BLOCK);
         String host = forbidden ? NOWHERE : backend.address().host();
-        String address =
-                forbidden ? NOWHERE : plan.address().map(ServerModelFactory::literal).orElse(host);
+        String address = forbidden
+                ? NOWHERE
+                : plan.address().map(ServerModelFactory::literal).orElse(host);
         return new ServerModel(
                 backend.id().serverName(),
                 host,

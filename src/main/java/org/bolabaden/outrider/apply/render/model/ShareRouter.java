@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.plan.ServerApplyOptions.Order;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -31,7 +31,8 @@ public record ShareRouter(int priority, String to, List<String> urls) {
         urls = List.copyOf(urls);
     }
 
-    static ShareRouter of(NodeForwardingConfig forwarding, ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant) {
+    static ShareRouter of(
+            NodeForwardingConfig forwarding, ServicePlan plan, DiscoveredRoute route, EntryPointForwarding variant) {
         ServiceName service = plan.service().name();
         Optional<NodeForwardingConfig.Target> back = forwarding.wayBack(service, variant.scheme());
         if (back.isEmpty() || !plan.options().shared()) {

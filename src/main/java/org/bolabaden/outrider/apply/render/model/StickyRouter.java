@@ -3,9 +3,9 @@ package org.bolabaden.outrider.apply.render.model;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.HopBackendNames;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 
 /**
  * The router that keeps the visitors of a sticky route with their twin, on a node whose own twin serves.
@@ -23,7 +23,11 @@ import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 public record StickyRouter(int priority, String ownCookie, String to) {
     static final StickyRouter NONE = new StickyRouter(0, "", "");
 
-    static StickyRouter of(NodeForwardingConfig.Listener listener, Service service, DiscoveredRoute route, EntryPointForwarding variant) {
+    static StickyRouter of(
+            NodeForwardingConfig.Listener listener,
+            Service service,
+            DiscoveredRoute route,
+            EntryPointForwarding variant) {
         if (!isNeeded(route, variant) || variant.above().isEmpty()) {
             return NONE;
         }
@@ -33,7 +37,8 @@ public record StickyRouter(int priority, String ownCookie, String to) {
         return listener.own(variant.scheme())
                 .map(own -> new StickyRouter(
                         variant.above().getAsInt(),
-                        HopModelFactory.cookieName(service, route, variant) + "=" + HopModelFactory.cookieValue(own, route.http2()),
+                        HopModelFactory.cookieName(service, route, variant) + "="
+                                + HopModelFactory.cookieValue(own, route.http2()),
                         HopBackendNames.request(
                                 listener.key(),
                                 meanwhile,
@@ -43,7 +48,9 @@ public record StickyRouter(int priority, String ownCookie, String to) {
 
     /** Returns true if the route is sticky, and twins on other nodes may have sessions. */
     static boolean isNeeded(DiscoveredRoute route, EntryPointForwarding variant) {
-        return route.sticky() && !route.copies().takesTurns() && variant.hopKind() == EntryPointForwarding.HopKind.PROXY_POOL;
+        return route.sticky()
+                && !route.copies().takesTurns()
+                && variant.hopKind() == EntryPointForwarding.HopKind.PROXY_POOL;
     }
 
     /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */

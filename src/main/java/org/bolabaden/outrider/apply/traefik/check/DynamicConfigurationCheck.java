@@ -30,7 +30,12 @@ import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
  */
 public final class DynamicConfigurationCheck implements OutputCheck {
     private static final Set<ConfigElementKind> UNIQUE = Set.of(
-            ConfigElementKind.HTTP_ROUTER, ConfigElementKind.HTTP_SERVICE, ConfigElementKind.TCP_ROUTER, ConfigElementKind.TCP_SERVICE, ConfigElementKind.UDP_ROUTER, ConfigElementKind.UDP_SERVICE);
+            ConfigElementKind.HTTP_ROUTER,
+            ConfigElementKind.HTTP_SERVICE,
+            ConfigElementKind.TCP_ROUTER,
+            ConfigElementKind.TCP_SERVICE,
+            ConfigElementKind.UDP_ROUTER,
+            ConfigElementKind.UDP_SERVICE);
 
     private static final List<String> UNNAMED_TLS = List.of("certificates", "stores");
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Scalar;
 import org.bolabaden.outrider.apply.traefik.check.YamlValue.Table;
-import org.bolabaden.outrider.fleet.traefik.model.GoRegex;
 import org.bolabaden.outrider.fleet.traefik.model.ConfigElementKind;
+import org.bolabaden.outrider.fleet.traefik.model.GoRegex;
 
 /** Checks the references and values of an HTTP middleware. */
 record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings) {
@@ -22,8 +22,12 @@ record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings
             findings.add(line, what + " has " + middleware.entries().size() + " kinds, expected one");
             return;
         }
-        middleware.table("chain").ifPresent(chain -> references.all(what, chain, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE));
-        middleware.table("errors").ifPresent(errors -> references.one(what, errors, "service", ConfigElementKind.HTTP_SERVICE));
+        middleware
+                .table("chain")
+                .ifPresent(chain -> references.all(what, chain, "middlewares", ConfigElementKind.HTTP_MIDDLEWARE));
+        middleware
+                .table("errors")
+                .ifPresent(errors -> references.one(what, errors, "service", ConfigElementKind.HTTP_SERVICE));
         REGEXES.forEach((kind, keys) -> middleware
                 .table(kind)
                 .ifPresent(table -> keys.forEach(key -> {

@@ -70,7 +70,8 @@ public final class ProviderDefinitionIndex {
         }
         return isForeign(reference)
                 || !complete
-                || ((kind == ConfigElementKind.HTTP_MIDDLEWARE || kind == ConfigElementKind.TLS_OPTIONS) && tolerated.contains(reference))
+                || ((kind == ConfigElementKind.HTTP_MIDDLEWARE || kind == ConfigElementKind.TLS_OPTIONS)
+                        && tolerated.contains(reference))
                 || (kind == ConfigElementKind.TLS_OPTIONS && reference.equals("default"))
                 || names(kind).containsKey(localName(reference));
     }

@@ -69,7 +69,9 @@ record ServiceChildren(ProviderDefinitionIndex definitions) {
                 return true;
             }
             Optional<Table> next = seen.add(local)
-                    ? definitions.find(ConfigElementKind.HTTP_SERVICE, local).map(ProviderDefinitionIndex.Definition::table)
+                    ? definitions
+                            .find(ConfigElementKind.HTTP_SERVICE, local)
+                            .map(ProviderDefinitionIndex.Definition::table)
                     : Optional.empty();
             if (next.isPresent() && reaches(next.get(), name, seen)) {
                 return true;

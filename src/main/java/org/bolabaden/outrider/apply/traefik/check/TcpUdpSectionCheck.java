@@ -13,11 +13,17 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, FileFindings findi
         TcpUdpSectionCheck check = new TcpUdpSectionCheck(new UndefinedReferenceCheck(definitions, findings), findings);
         HttpSectionCheck.each(file, ConfigElementKind.TCP_ROUTER, check::tcpRouter);
         HttpSectionCheck.each(
-                file, ConfigElementKind.UDP_ROUTER, (name, line, router) -> check.service("udp router", name, line, router));
+                file,
+                ConfigElementKind.UDP_ROUTER,
+                (name, line, router) -> check.service("udp router", name, line, router));
         HttpSectionCheck.each(
-                file, ConfigElementKind.TCP_SERVICE, (name, line, service) -> check.balancer(ConfigElementKind.TCP_SERVICE, name, line, service));
+                file,
+                ConfigElementKind.TCP_SERVICE,
+                (name, line, service) -> check.balancer(ConfigElementKind.TCP_SERVICE, name, line, service));
         HttpSectionCheck.each(
-                file, ConfigElementKind.UDP_SERVICE, (name, line, service) -> check.balancer(ConfigElementKind.UDP_SERVICE, name, line, service));
+                file,
+                ConfigElementKind.UDP_SERVICE,
+                (name, line, service) -> check.balancer(ConfigElementKind.UDP_SERVICE, name, line, service));
         HttpSectionCheck.each(file, ConfigElementKind.TCP_MIDDLEWARE, check::middleware);
     }
 
@@ -43,7 +49,11 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, FileFindings findi
         if (router.scalar("service").isEmpty()) {
             findings.add(line, what + " has no service");
         }
-        references.one(what, router, "service", noun.startsWith("udp") ? ConfigElementKind.UDP_SERVICE : ConfigElementKind.TCP_SERVICE);
+        references.one(
+                what,
+                router,
+                "service",
+                noun.startsWith("udp") ? ConfigElementKind.UDP_SERVICE : ConfigElementKind.TCP_SERVICE);
     }
 
     private void balancer(ConfigElementKind kind, String name, int line, Table service) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ProgramOutputRedactor;
-import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.RuleRedactor;
 
 /** A value of a YAML file with its line number. Aliases and merge keys are already resolved. */

@@ -14,7 +14,8 @@ public sealed interface ImportResult permits ServiceDraft, ImportResult.ByPort, 
      * @param published the port at which the container is reached on its node
      * @param closedBy the settings that may have kept a client out and are not converted
      */
-    record ByPort(String from, String name, int published, String backend, List<String> closedBy) implements ImportResult {}
+    record ByPort(String from, String name, int published, String backend, List<String> closedBy)
+            implements ImportResult {}
 
     /**
      * A container or router that is left out of services.yaml.

@@ -189,8 +189,8 @@ public final class ServicesYamlWriter {
 
     private void leave(ServiceDraft draft, String reason) {
         boolean guardsHosts = draft.isGuarded() && !draft.isTcp();
-        leftOut.add(
-                new ImportResult.LeftOut(draft.from(), reason, guardsHosts ? Set.copyOf(draft.reach.hosts()) : Set.of()));
+        leftOut.add(new ImportResult.LeftOut(
+                draft.from(), reason, guardsHosts ? Set.copyOf(draft.reach.hosts()) : Set.of()));
         if (draft.isGuarded() && draft.isTcp()) {
             lostAtPorts.add(draft);
         }

@@ -67,7 +67,9 @@ record CandidateService(String host, String path, RequestSimulationResult meant,
         String name = fate.isServed() ? fate.backend() : frontend.name();
         int line = fate.line().map(Line::number).orElse(frontend.number());
         ServiceDraft draft = new ServiceDraft(
-                HaproxyConfigImporter.place(name, file, line), frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name, reach);
+                HaproxyConfigImporter.place(name, file, line),
+                frontend.isHttp() ? "" : name.isEmpty() ? "tcp" : name,
+                reach);
         draft.pool = name;
         draft.adopt(fate.draft());
         JsonNode stripped = draft.keys.remove(RuleEffectConverter.STRIPPED);

@@ -62,7 +62,10 @@ final class FrontendConverter {
     }
 
     private static CandidateService place(
-            String host, String path, Map<String, Function<String, RequestSimulationResult>> fates, List<String> samples) {
+            String host,
+            String path,
+            Map<String, Function<String, RequestSimulationResult>> fates,
+            List<String> samples) {
         RequestSimulationResult main = Objects.requireNonNull(fates.get(host)).apply(samples.getFirst());
         CandidateService place = new CandidateService(host, path, main, main.copy());
         fates.forEach((name, ofPath) -> samples.forEach(

@@ -55,9 +55,8 @@ final class MiddlewareConverter {
         gates.retainAll(GATES);
         if (!gates.equals(
                 gates.stream().sorted(Comparator.comparing(GATES::indexOf)).toList())) {
-            draft.lacks(
-                    "the order of its middlewares; if two middlewares refuse a request, the client may now get"
-                            + " a different error");
+            draft.lacks("the order of its middlewares; if two middlewares refuse a request, the client may now get"
+                    + " a different error");
         }
     }
 

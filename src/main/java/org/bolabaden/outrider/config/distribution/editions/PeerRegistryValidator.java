@@ -44,9 +44,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
 
     private Optional<String> filesFault(RegistryVersionFiles offered, RegistryVersionFiles held) throws IOException {
         if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
-            return Optional.of(
-                    "its main file is not called " + held.source() + "; set 'source' to the same file name on"
-                            + " all nodes");
+            return Optional.of("its main file is not called " + held.source()
+                    + "; set 'source' to the same file name on" + " all nodes");
         }
         if (offered.contents().size() > MAX_FILES) {
             return Optional.of("it has more than " + MAX_FILES + " files, expected fewer");

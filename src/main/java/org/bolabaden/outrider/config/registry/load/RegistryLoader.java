@@ -186,7 +186,8 @@ public final class RegistryLoader {
                 // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());
                 mistakes.add(
-                        pattern, "no such file: " + ConfigExcerptRedactor.name(pattern.value()) + ", expected a file or a glob");
+                        pattern,
+                        "no such file: " + ConfigExcerptRedactor.name(pattern.value()) + ", expected a file or a glob");
             }
             found.forEach(file -> includeFile(file, pattern, chain));
         } catch (IOException failed) {

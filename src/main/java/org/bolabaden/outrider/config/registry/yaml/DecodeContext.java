@@ -39,7 +39,8 @@ public record DecodeContext(String path, ErrorCollector mistakes, FileContext fi
     static String shown(String message) {
         return message.indexOf(BEGIN) < 0
                 ? message
-                : CHOSEN.matcher(message).replaceAll(key -> Matcher.quoteReplacement(ConfigExcerptRedactor.part(key.group(1))));
+                : CHOSEN.matcher(message)
+                        .replaceAll(key -> Matcher.quoteReplacement(ConfigExcerptRedactor.part(key.group(1))));
     }
 
     DecodeContext index(int index) {

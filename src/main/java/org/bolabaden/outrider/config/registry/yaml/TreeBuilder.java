@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.config.registry.yaml.Yaml.Scalar;
-import org.bolabaden.outrider.support.observe.PrintableText;
 import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
+import org.bolabaden.outrider.support.observe.PrintableText;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 

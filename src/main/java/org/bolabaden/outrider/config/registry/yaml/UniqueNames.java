@@ -32,8 +32,8 @@ public final class UniqueNames {
             String value = String.valueOf(by.value());
             mistakes.add(
                     by.place(),
-                    by.path() + ": " + noun + (ConfigExcerptRedactor.isName(value) ? " '" + value + "'" : "") + ", already at "
-                            + first + ", expected it once");
+                    by.path() + ": " + noun + (ConfigExcerptRedactor.isName(value) ? " '" + value + "'" : "")
+                            + ", already at " + first + ", expected it once");
         }
         return first == null;
     }

@@ -44,7 +44,8 @@ public sealed interface ChallengeRelayStatus {
      *
      * @param traefik the settings of this node's Traefik; empty if it was never read
      */
-    static ChallengeRelayStatus of(NodeSettings settings, Optional<TraefikForwardingAdvice> traefik, HopSelector fleet) {
+    static ChallengeRelayStatus of(
+            NodeSettings settings, Optional<TraefikForwardingAdvice> traefik, HopSelector fleet) {
         if (traefik.isEmpty() || fleet.own().isEmpty()) {
             return new Undecided();
         }

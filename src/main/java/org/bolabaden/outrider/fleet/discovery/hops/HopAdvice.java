@@ -10,8 +10,8 @@ import org.bolabaden.outrider.fleet.discovery.offers.HeaderHopRequirements;
 import org.bolabaden.outrider.fleet.discovery.offers.LocalOnlyRouter;
 import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.own.HeaderHopPolicy;
+import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 
 /**
  * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the

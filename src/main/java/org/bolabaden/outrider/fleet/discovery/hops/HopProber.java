@@ -82,9 +82,8 @@ final class HopProber implements AutoCloseable {
         this.offers = offers;
         this.changed = changed;
         this.disk = HopsFile.in(stateDirectory);
-        this.stateWriter =
-                new StateWriter(events, "after a restart, forwarding to the other nodes would have to be probed"
-                        + " again");
+        this.stateWriter = new StateWriter(
+                events, "after a restart, forwarding to the other nodes would have to be probed" + " again");
         this.known = disk.read();
         this.key = known.key().isEmpty() ? renderedKey.orElseGet(HopProber::newKey) : known.key();
         this.names = new NodeNameResolver(known.resolved());

@@ -6,9 +6,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.traefik.model.HostPatterns;
 import org.bolabaden.outrider.fleet.traefik.model.LabelAdapter;
@@ -210,7 +210,8 @@ public record OfferedRoute(
                 router, service, port, rule, host, whole, path, guard, http2, sticky, variants, since, gone, said);
     }
 
-    private OfferedRoute with(Map<EdgeScheme, OfferedSchemeRouter> otherVariants, Instant first, Optional<Instant> end) {
+    private OfferedRoute with(
+            Map<EdgeScheme, OfferedSchemeRouter> otherVariants, Instant first, Optional<Instant> end) {
         return new OfferedRoute(
                 router,
                 service,

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.fleet.ownership.AccessMiddleware;
 import org.bolabaden.outrider.support.files.UnknownJsonKeys;
 import org.bolabaden.outrider.support.names.ClaimedHost;
@@ -132,8 +132,8 @@ public final class RouteJson {
                     from.has("gone")
                             ? Optional.of(Instant.parse(from.path("gone").asText()))
                             : Optional.empty());
-            return Optional.of(route.with(
-                            ReplicaMode.reported(from.path("notes").path("copies").asText())))
+            return Optional.of(route.with(ReplicaMode.reported(
+                            from.path("notes").path("copies").asText())))
                     .filter(OfferValidator::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
@@ -144,7 +144,9 @@ public final class RouteJson {
         if (!route.path("login").asBoolean()) {
             return GuardMiddlewareKind.NONE;
         }
-        return route.at("/notes/guard").asText().equals(GuardMiddlewareKind.LOGIN.word()) ? GuardMiddlewareKind.LOGIN : GuardMiddlewareKind.OTHER;
+        return route.at("/notes/guard").asText().equals(GuardMiddlewareKind.LOGIN.word())
+                ? GuardMiddlewareKind.LOGIN
+                : GuardMiddlewareKind.OTHER;
     }
 
     private static Map<EdgeScheme, OfferedSchemeRouter> variants(JsonNode route) {

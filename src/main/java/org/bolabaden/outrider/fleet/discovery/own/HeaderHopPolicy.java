@@ -252,7 +252,9 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         return passages.stream()
                 .flatMap(passage -> passage.middlewares().stream())
                 .filter(one -> one.guards() && !isList(one))
-                .map(one -> one.type().matches("(basic|digest|forward)auth") ? GuardMiddlewareKind.LOGIN : GuardMiddlewareKind.OTHER)
+                .map(one -> one.type().matches("(basic|digest|forward)auth")
+                        ? GuardMiddlewareKind.LOGIN
+                        : GuardMiddlewareKind.OTHER)
                 .max(Comparator.naturalOrder())
                 .orElse(GuardMiddlewareKind.NONE);
     }

@@ -65,8 +65,8 @@ public record RefusedRouters(
                 .flatMap(router -> names(router).stream())
                 .collect(Collectors.toSet());
         return faulty.stream()
-                .flatMap(router ->
-                        names(router).stream().map(host -> new HostNameFault(host, fault(router, !served.contains(host)))))
+                .flatMap(router -> names(router).stream()
+                        .map(host -> new HostNameFault(host, fault(router, !served.contains(host)))))
                 .distinct()
                 .toList();
     }

@@ -39,8 +39,8 @@ record ReplicaModeLabels(Map<String, ReplicaMode> said, Map<String, String> kept
             router.rule().stream()
                     .flatMap(rule -> HostPatterns.in(rule).stream())
                     .filter(rules::hasEntry)
-                    .forEach(
-                            pattern -> labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), ReplicaMode.UNSAID)));
+                    .forEach(pattern ->
+                            labels.say(hosts, rules.labelled().getOrDefault(pattern.text(), ReplicaMode.UNSAID)));
             if (labelled.staysAtHome()) {
                 labels.keep(hosts, KEPT_BY_LABEL);
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {

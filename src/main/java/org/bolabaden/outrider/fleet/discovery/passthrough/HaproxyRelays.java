@@ -21,7 +21,8 @@ import org.bolabaden.outrider.support.names.Endpoint;
  */
 public record HaproxyRelays(List<HaproxyRelay> all, boolean reached, PassthroughPortProbes.Request ownTest) {
     /** The state of a node whose HAProxy is missing, or cannot end sessions. */
-    public static final HaproxyRelays NONE = new HaproxyRelays(List.of(), false, new PassthroughPortProbes.Request("", true, false));
+    public static final HaproxyRelays NONE =
+            new HaproxyRelays(List.of(), false, new PassthroughPortProbes.Request("", true, false));
 
     /**
      * Makes a relay for each held name whose copies stand in for each other. A name keeps it while its containers are stopped.

@@ -28,7 +28,8 @@ public record PassthroughOutages(
         ElectionOutcome holdings) {
 
     /** The state in which nothing is out. */
-    public static final PassthroughOutages NONE = new PassthroughOutages(Set.of(), Set.of(), Set.of(), Map.of(), ElectionOutcome.NONE);
+    public static final PassthroughOutages NONE =
+            new PassthroughOutages(Set.of(), Set.of(), Set.of(), Map.of(), ElectionOutcome.NONE);
 
     /** One node's container for a passed name. */
     public record Copy(NodeName node, SniName name) {}

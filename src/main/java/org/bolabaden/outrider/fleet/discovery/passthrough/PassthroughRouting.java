@@ -40,7 +40,8 @@ public final class PassthroughRouting {
         Optional<PassthroughPlan> acting = facts.purging() ? Optional.empty() : plan;
         this.outcome = acting.map(known -> known.outcome(stored, facts.portTests(), facts.listening()));
         this.relays = fleet.relays().all().stream()
-                .map(relay -> new HaproxyRelay(relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
+                .map(relay -> new HaproxyRelay(
+                        relay.name(), relay.links(), acting.flatMap(known -> known.turn(relay.name()))))
                 .toList();
         // Without a directory for Traefik there is no router file, and so no router to wait for.
         long loaded = local.filter(LocalSniClaims::writesRouters).isPresent()

@@ -36,7 +36,12 @@ import org.bolabaden.outrider.config.registry.values.NodeName;
  * @param ending those that it no longer wants, while Traefik may still have their routers
  * @param retired the serial at which a lease last began to end; the router file carries it
  */
-public record SniForwardingLeases(long serial, List<SniForwardingLease> asked, List<SniForwardingLease> ending, List<SniForwardingLease> granted, long retired) {
+public record SniForwardingLeases(
+        long serial,
+        List<SniForwardingLease> asked,
+        List<SniForwardingLease> ending,
+        List<SniForwardingLease> granted,
+        long retired) {
     static final SniForwardingLeases NONE = new SniForwardingLeases(0, List.of(), List.of(), List.of(), 0);
     private static final int DEEPEST = 2;
 
@@ -71,7 +76,8 @@ public record SniForwardingLeases(long serial, List<SniForwardingLease> asked, L
                         .filter(grant -> grant.node().equals(input.self()))
                         .map(grant -> new SniForwardingLease(grant.name(), owner.getKey(), grant.id(), grant.depth())))
                 .toList();
-        return new SniForwardingLeases(asked.stream().mapToLong(SniForwardingLease::id).max().orElse(0), asked, List.of(), List.of(), 0);
+        return new SniForwardingLeases(
+                asked.stream().mapToLong(SniForwardingLease::id).max().orElse(0), asked, List.of(), List.of(), 0);
     }
 
     /** Requests, grants and ends pass-through leases as the input requires. Returns this object if nothing changes. */
@@ -137,11 +143,13 @@ public record SniForwardingLeases(long serial, List<SniForwardingLease> asked, L
     }
 
     private static Map<SniName, Integer> depths(List<SniForwardingLease> grants) {
-        return grants.stream().collect(Collectors.toMap(SniForwardingLease::name, grant -> grant.depth() + 1, Math::max));
+        return grants.stream()
+                .collect(Collectors.toMap(SniForwardingLease::name, grant -> grant.depth() + 1, Math::max));
     }
 
     private List<SniForwardingLease> ask(Input input, Map<SniName, Integer> depths, long step) {
-        Map<SniName, List<SniForwardingLease>> before = asked.stream().collect(Collectors.groupingBy(SniForwardingLease::name));
+        Map<SniName, List<SniForwardingLease>> before =
+                asked.stream().collect(Collectors.groupingBy(SniForwardingLease::name));
         List<SniForwardingLease> next = new ArrayList<>();
         new TreeMap<>(input.wanted()).forEach((name, owners) -> {
             int depth = depths.getOrDefault(name, 0);
@@ -175,11 +183,12 @@ public record SniForwardingLeases(long serial, List<SniForwardingLease> asked, L
      */
     Map<SniName, Set<NodeName>> usable(NodeName self, Map<NodeName, SniForwardingLeases> heard) {
         Map<NodeName, Set<SniForwardingLease.Key>> grants = new HashMap<>();
-        heard.forEach((node, theirs) ->
-                grants.put(node, theirs.granted.stream().map(SniForwardingLease::key).collect(Collectors.toSet())));
+        heard.forEach((node, theirs) -> grants.put(
+                node, theirs.granted.stream().map(SniForwardingLease::key).collect(Collectors.toSet())));
         return asked.stream()
                 .filter(lease -> grants.getOrDefault(lease.node(), Set.of()).contains(lease.keyAtOtherParty(self)))
-                .collect(Collectors.groupingBy(SniForwardingLease::name, Collectors.mapping(SniForwardingLease::node, Collectors.toSet())));
+                .collect(Collectors.groupingBy(
+                        SniForwardingLease::name, Collectors.mapping(SniForwardingLease::node, Collectors.toSet())));
     }
 
     /** Returns true if Traefik may still have a router to that owner, which this node no longer wants. */

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.health.verdicts.BackendVerdict;
  * @param granted the owners whose lease this node has
  */
 record SniRouterBuilder(
-        SniRouteDecision choice, SniForwardingLeases leases, Set<NodeName> granted, PassthroughPortProbes.Results portTests) {
+        SniRouteDecision choice,
+        SniForwardingLeases leases,
+        Set<NodeName> granted,
+        PassthroughPortProbes.Results portTests) {
     private static final String CONTAINER_DOWN = "its container does not accept connections";
 
     /**
@@ -161,8 +164,8 @@ record SniRouterBuilder(
         if (foreign().isEmpty()) {
             return choice.own()
                     .filter(claim -> claim.isShared() || !choice.others().isEmpty())
-                    .map(claim -> new SniRouteStatus(
-                            claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
+                    .map(claim ->
+                            new SniRouteStatus(claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
         }
         return foreign()
                 .map(owner -> new SniRouteStatus(

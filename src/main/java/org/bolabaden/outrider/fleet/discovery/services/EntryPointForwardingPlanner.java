@@ -10,8 +10,8 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.hops.HopUnavailableReasons;
@@ -65,7 +65,9 @@ record EntryPointForwardingPlanner(
                         edges(reached),
                         !byProxy
                                 ? EntryPointForwarding.HopKind.HEADERS
-                                : isPool() ? EntryPointForwarding.HopKind.PROXY_POOL : EntryPointForwarding.HopKind.PROXY,
+                                : isPool()
+                                        ? EntryPointForwarding.HopKind.PROXY_POOL
+                                        : EntryPointForwarding.HopKind.PROXY,
                         patterns.withheld(ranked)));
     }
 

@@ -39,7 +39,8 @@ import org.bolabaden.outrider.support.names.HostName;
  *
  * @param files the registry of services.yaml, with the services of Outrider's own labels
  */
-record HostPatternExclusions(NodeName self, Map<NodeName, NodeOffers> offers, Registry files, List<RejectedClaim> refused) {
+record HostPatternExclusions(
+        NodeName self, Map<NodeName, NodeOffers> offers, Registry files, List<RejectedClaim> refused) {
 
     // Traefik compiles each matcher anew at every change, so names share one.
     private static final int NAMES_IN_A_MATCHER = 50;

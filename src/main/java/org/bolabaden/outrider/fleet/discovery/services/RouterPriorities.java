@@ -141,7 +141,8 @@ record RouterPriorities(
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
-                    return new EntryPointForwarding.Guard(priority, variant.needs().terms(), except);
+                    return new EntryPointForwarding.Guard(
+                            priority, variant.needs().terms(), except);
                 });
     }
 

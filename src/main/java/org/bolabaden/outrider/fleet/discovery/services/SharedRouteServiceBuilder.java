@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.EdgeBackend;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.DiscoveredRoute;
-import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.BackendId;
@@ -115,7 +115,8 @@ record SharedRouteServiceBuilder(
         return Rule.asWritten(route.rule()).answer(route.askedName(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
     }
 
-    private DiscoveredRoute route(SharedRoute shared, List<EntryPointForwarding> variants, DiscoveredHostSettings wanted) {
+    private DiscoveredRoute route(
+            SharedRoute shared, List<EntryPointForwarding> variants, DiscoveredHostSettings wanted) {
         OfferedRoute first = shared.route();
         return new DiscoveredRoute(
                 first.router(),

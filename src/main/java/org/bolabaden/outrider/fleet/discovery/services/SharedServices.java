@@ -11,9 +11,9 @@ import org.bolabaden.outrider.config.registry.Registry;
 import org.bolabaden.outrider.config.registry.Section;
 import org.bolabaden.outrider.config.registry.Service;
 import org.bolabaden.outrider.config.registry.routes.EdgeScheme;
+import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
-import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
 import org.bolabaden.outrider.config.registry.settings.DiscoverySettings;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.NodeName;
@@ -141,7 +141,8 @@ public record SharedServices(
         Optional<String> options = Optional.ofNullable(hosts.get(closed.host()))
                 .flatMap(host -> host.tlsOptionsForeignTo(hops.self()))
                 .filter(defined::contains);
-        return new NodeForwardingConfig.Closed(closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
+        return new NodeForwardingConfig.Closed(
+                closed.host(), closed.rule(), closed.scheme(), closed.priority(), options);
     }
 
     /**
@@ -175,7 +176,8 @@ public record SharedServices(
                 hops.marks());
     }
 
-    private static Registry with(Registry files, Map<ServiceName, Service> discovered, NodeForwardingConfig forwarding) {
+    private static Registry with(
+            Registry files, Map<ServiceName, Service> discovered, NodeForwardingConfig forwarding) {
         if (discovered.isEmpty()
                 && forwarding.listener().isEmpty()
                 && forwarding.closed().isEmpty()) {

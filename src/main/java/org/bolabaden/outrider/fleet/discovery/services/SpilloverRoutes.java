@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.routes.EntryPointForwarding;
+import org.bolabaden.outrider.config.registry.routes.NodeForwardingConfig;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
@@ -27,15 +27,17 @@ import org.bolabaden.outrider.fleet.discovery.own.OwnContainer;
 record SpilloverRoutes(NodeSettings settings, HopSelector hops, Map<String, OwnContainer> containers) {
 
     /** Returns the value of {@link NodeForwardingConfig#waysBack}. */
-    Map<ServiceName, List<NodeForwardingConfig.Target>> of(List<SharedRoute> routes, Map<ServiceName, Service> services) {
+    Map<ServiceName, List<NodeForwardingConfig.Target>> of(
+            List<SharedRoute> routes, Map<ServiceName, Service> services) {
         Map<ServiceName, List<NodeForwardingConfig.Target>> ways = new HashMap<>();
         for (SharedRoute shared : routes) {
             OfferedRoute own = shared.owners().get(hops.self());
             if (own != null && shared.owners().size() > 1 && mayShare(shared, own)) {
-                List<NodeForwardingConfig.Target> back = Objects.requireNonNull(services.get(shared.name())).route().stream()
-                        .flatMap(route -> route.variants().stream())
-                        .flatMap(variant -> wayBack(own, variant).stream())
-                        .toList();
+                List<NodeForwardingConfig.Target> back =
+                        Objects.requireNonNull(services.get(shared.name())).route().stream()
+                                .flatMap(route -> route.variants().stream())
+                                .flatMap(variant -> wayBack(own, variant).stream())
+                                .toList();
                 if (!back.isEmpty()) {
                     ways.put(shared.name(), back);
                 }

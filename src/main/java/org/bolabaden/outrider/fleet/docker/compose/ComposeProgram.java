@@ -60,7 +60,8 @@ public record ComposeProgram(List<List<String>> commands) {
         words.addAll(List.of("--profile", "*", "config", "--format", "json"));
         words.addAll(List.of(options));
         try (ProcessRunner commands = new ProcessRunner(new ProcessRunner.Manner(false, Duration.ZERO, MAX_OUTPUT))) {
-            return commands.run(words, environment, LIMIT) instanceof ProcessRunner.Result.Ended ended && ended.exit() == 0
+            return commands.run(words, environment, LIMIT) instanceof ProcessRunner.Result.Ended ended
+                            && ended.exit() == 0
                     ? Optional.of(ended.output())
                     : Optional.empty();
         }

@@ -199,8 +199,8 @@ public final class ContainerConflictResolver {
                                 named.put(name, pool);
                                 ports.put(offer.port(), pool.description());
                             },
-                            () -> refuse(pool, "other containers already use its service name; expected another"
-                                    + " name"));
+                            () -> refuse(
+                                    pool, "other containers already use its service name; expected another" + " name"));
         }
     }
 
@@ -236,8 +236,8 @@ public final class ContainerConflictResolver {
     private void refuse(ContainerPool pool, String reason) {
         list(pool, reason);
         if (pool.runs()) {
-            takenByServices.add(
-                    new TcpLabelConflict.ByService(pool.description(), pool.offer().port(), reason));
+            takenByServices.add(new TcpLabelConflict.ByService(
+                    pool.description(), pool.offer().port(), reason));
         }
     }
 }

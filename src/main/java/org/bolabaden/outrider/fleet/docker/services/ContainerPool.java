@@ -90,7 +90,8 @@ record ContainerPool(List<Member> members, Instant since) {
 
     /** Returns the strictest setting for copies that any of the containers has. */
     ReplicaMode copies() {
-        return ReplicaMode.strictest(members.stream().map(member -> member.offer().copies()));
+        return ReplicaMode.strictest(
+                members.stream().map(member -> member.offer().copies()));
     }
 
     /** Returns the members in the order in which they serve: the oldest first, if they serve one at a time. */

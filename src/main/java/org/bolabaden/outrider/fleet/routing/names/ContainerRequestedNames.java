@@ -12,8 +12,8 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.hops.HopSelector;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
-import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.fleet.discovery.passthrough.SniName;
+import org.bolabaden.outrider.fleet.discovery.passthrough.SniRouteStatus;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.RejectedClaim;
 import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
@@ -115,8 +115,8 @@ public final class ContainerRequestedNames {
         String asker = claim.asker().name();
         Optional<String> refusal = refusal(claim);
         return ports(claim)
-                .map(port ->
-                        new RequestedName(claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
+                .map(port -> new RequestedName(
+                        claim.host().text(), port, source, Optional.of(claim.node()), asker, refusal));
     }
 
     /** Returns the ports at which the claim's clients arrive. */
@@ -124,7 +124,9 @@ public final class ContainerRequestedNames {
         if (claim.source() == Claim.Source.TRAEFIK) {
             return claim.requests().priorities().keySet().stream().map(ContainerRequestedNames::port);
         }
-        return claim.port() > 0 ? Stream.of(claim.port()) : Stream.of(RequestedNameTable.HTTP, RequestedNameTable.HTTPS);
+        return claim.port() > 0
+                ? Stream.of(claim.port())
+                : Stream.of(RequestedNameTable.HTTP, RequestedNameTable.HTTPS);
     }
 
     private Optional<String> refusal(Claim claim) {

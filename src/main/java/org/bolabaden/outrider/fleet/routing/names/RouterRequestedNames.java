@@ -67,8 +67,8 @@ record RouterRequestedNames(NodeName self, TraefikConfig traefik, EntryPoints vi
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .toList();
         return ports.flatMap(port -> names.stream()
-                .map(name ->
-                        new RequestedName(name, port, RequestedName.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
+                .map(name -> new RequestedName(
+                        name, port, RequestedName.Source.TLS_DOMAINS, Optional.of(self), asker, refusal)));
     }
 
     private Stream<Integer> ports(Router router) {

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
-import org.bolabaden.outrider.fleet.holder.CopyId;
-import org.bolabaden.outrider.fleet.holder.CopyEligibility;
 import org.bolabaden.outrider.fleet.holder.ClaimHolderRecord;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
+import org.bolabaden.outrider.fleet.holder.CopyEligibility;
+import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.HolderReport;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.PortOrName;
 import org.bolabaden.outrider.support.json.JsonRecord;
 import org.bolabaden.outrider.support.json.SkippableRecord;
@@ -157,8 +157,8 @@ public record HolderReportJson(
                 report.ranks().stream().map(RankJson::of).toList(),
                 addresses,
                 report.states().entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey(
-                                Comparator.comparing(CopyEligibility.Of::place).thenComparing(CopyEligibility.Of::node)))
+                        .sorted(Map.Entry.comparingByKey(Comparator.comparing(CopyEligibility.Of::place)
+                                .thenComparing(CopyEligibility.Of::node)))
                         .map(one -> new CheckedCopy(
                                 PlaceJson.of(one.getKey().place()),
                                 one.getKey().node().value(),

@@ -20,7 +20,8 @@ public record LocalRoutingReport(
         GoneReport gone,
         HolderReport holders) {
 
-    public static final LocalRoutingReport NONE = new LocalRoutingReport(Optional.empty(), List.of(), ClaimAgeReport.NONE);
+    public static final LocalRoutingReport NONE =
+            new LocalRoutingReport(Optional.empty(), List.of(), ClaimAgeReport.NONE);
 
     /** Creates the report of a node that knows of no gone name. */
     public LocalRoutingReport(Optional<NodeOffers> offers, List<PublishedService> containers, ClaimAgeReport ages) {

@@ -28,7 +28,8 @@ final class LabelsFile {
         Map<String, ReplicaMode> settings() {
             return copies.entrySet().stream()
                     .collect(Collectors.toMap(
-                            Map.Entry::getKey, one -> ReplicaMode.of(one.getValue()).orElse(ReplicaMode.THIS_NODE_ONLY)));
+                            Map.Entry::getKey,
+                            one -> ReplicaMode.of(one.getValue()).orElse(ReplicaMode.THIS_NODE_ONLY)));
         }
     }
 

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.fleet.discovery.OwnersFile;
 import org.bolabaden.outrider.fleet.discovery.offers.NodeOffers;
 import org.bolabaden.outrider.fleet.discovery.offers.SavedOffersFile;
 import org.bolabaden.outrider.fleet.docker.services.SavedContainersFile;
-import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
+import org.bolabaden.outrider.fleet.gone.GoneNamesFile;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.support.files.StateWriter;
 import org.bolabaden.outrider.support.observe.Event;
@@ -32,8 +32,7 @@ public final class RoutingFiles {
     /** Reads what an earlier process saved. A file that cannot be read is reported, and counts as empty. */
     public RoutingFiles(Path stateDirectory, EventSink events) {
         this.stateDirectory = stateDirectory;
-        this.routes =
-                new StateWriter(events, "after a restart, the services of unreachable nodes would not be known");
+        this.routes = new StateWriter(events, "after a restart, the services of unreachable nodes would not be known");
         this.containers =
                 new StateWriter(events, "after a restart, the services of other nodes' containers would not be known");
         this.owners = new StateWriter(

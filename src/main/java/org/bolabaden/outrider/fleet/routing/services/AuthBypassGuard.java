@@ -77,8 +77,8 @@ record AuthBypassGuard(Map<SniName, List<Claim>> holds, DeadAndRenamedNodes node
                 .forEach(claim -> holdsAgainst(claim)
                         .filter(hold -> !hold.runs() && outranks(hold, claim))
                         .findFirst()
-                        .ifPresent(hold ->
-                                waiting.put(new PassthroughOutages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
+                        .ifPresent(hold -> waiting.put(
+                                new PassthroughOutages.Copy(claim.node(), SniName.ofClaim(claim)), hold.node())));
         return waiting;
     }
 

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.gone.MissingName;
 import org.bolabaden.outrider.fleet.gone.StoredClaimKey;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidate;
 import org.bolabaden.outrider.fleet.holder.ElectionCandidates;
-import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.HolderElection;
 import org.bolabaden.outrider.fleet.holder.HolderLedger;
 import org.bolabaden.outrider.fleet.holder.LocalCopyInfo;
@@ -127,7 +127,8 @@ public record ElectionCandidateCollector(
                         || (ended.isPresent() && gone.hasForgotten(node, name))
                         || own.filter(states -> states.isOfOneOff(name.asker(), name.host()))
                                 .isPresent();
-        ElectionCandidate.Presence presence = stopped.isPresent() ? ElectionCandidate.Presence.STOPPED : ElectionCandidate.Presence.RUNS;
+        ElectionCandidate.Presence presence =
+                stopped.isPresent() ? ElectionCandidate.Presence.STOPPED : ElectionCandidate.Presence.RUNS;
         return new ElectionCandidate(
                 claim,
                 new CopyId(node, application),

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.fleet.discovery.offers.OfferedRoute;
 import org.bolabaden.outrider.fleet.discovery.passthrough.PassthroughOutages;
 import org.bolabaden.outrider.fleet.gone.GoneNameLedger;
 import org.bolabaden.outrider.fleet.holder.ApplicationId;
+import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.holder.CopyId;
 import org.bolabaden.outrider.fleet.holder.ElectionOutcome;
-import org.bolabaden.outrider.fleet.holder.ClaimRank;
 import org.bolabaden.outrider.fleet.ownership.Claim;
 import org.bolabaden.outrider.fleet.ownership.DeadAndRenamedNodes;
 import org.bolabaden.outrider.fleet.ownership.NameOwners;
@@ -36,7 +36,8 @@ import org.bolabaden.outrider.fleet.routing.reports.FleetClaims;
  * @param routes the route behind each claim by Traefik's labels
  * @param waiting the open passed names that wait for a stopped owner with a guard, each with that owner's node
  */
-public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, Map<PassthroughOutages.Copy, NodeName> waiting) {
+public record HostOwners(
+        Map<Claim, OfferedRoute> routes, Ownership ownership, Map<PassthroughOutages.Copy, NodeName> waiting) {
 
     /**
      * Lets the claims of both kinds compete. A router takes no part if it was removed over ten minutes ago and the ledger does not
@@ -77,7 +78,8 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
         return new HostOwners(claims.routes(), new Ownership(decided.served(), refused), guarded.waiting(claims.all()));
     }
 
-    private static Optional<RejectedClaim> secondCopy(Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
+    private static Optional<RejectedClaim> secondCopy(
+            Claim claim, ElectionOutcome holdings, DeadAndRenamedNodes nodes) {
         PortOrName place = claim.place();
         String name = place.isByOwnLabel() ? place.host() : claim.asker().name();
         return holdings.refusal(place, new CopyId(nodes.present(claim.node()), ApplicationId.of(name)))
@@ -88,6 +90,7 @@ public record HostOwners(Map<Claim, OfferedRoute> routes, Ownership ownership, M
     public Map<ClaimRank.Of, Instant> inheritedRanks(NodeName node) {
         return ownership.inheritedAges(node).entrySet().stream()
                 .filter(heir -> routes.containsKey(heir.getKey()))
-                .collect(Collectors.toMap(heir -> new ClaimRank.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
+                .collect(Collectors.toMap(
+                        heir -> new ClaimRank.Of(heir.getKey()), Map.Entry::getValue, (_, last) -> last));
     }
 }

@@ -81,7 +81,8 @@ public final class RoutedClaims {
      *
      * @param files the registry of services.yaml
      */
-    public GoneNamesEvaluation.Input input(FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
+    public GoneNamesEvaluation.Input input(
+            FleetClaims claims, Registry files, Drains drains, Set<NodeName> unanswered) {
         NameOwners rules = new NameOwners(files, state.known().nodes());
         Set<ServiceName> taken =
                 new HashSet<>(state.running().registry().services().keySet());

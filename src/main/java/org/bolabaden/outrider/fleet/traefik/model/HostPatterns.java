@@ -17,8 +17,11 @@ public final class HostPatterns {
 
     /** Returns the patterns below which the rule takes names, sorted. A catch-all has none. */
     public static List<ClaimedHost> in(Rule rule) {
-        List<ClaimedHost> found =
-                domains(rule).map(HostMatcherSuffix::pattern).distinct().sorted().toList();
+        List<ClaimedHost> found = domains(rule)
+                .map(HostMatcherSuffix::pattern)
+                .distinct()
+                .sorted()
+                .toList();
         return found.isEmpty() || rule.reachOfAnyHost() != RuleCoverage.NOTHING
                 ? List.of()
                 : found.stream()

@@ -28,7 +28,11 @@ final class CommandCheck extends TimedTask {
      * @param ended is called on the loop once the command and all its child processes have ended
      */
     CommandCheck(
-            ScheduledCheck target, long now, ProcessRunner commands, Executor loop, BiConsumer<CommandCheck, Result> ended) {
+            ScheduledCheck target,
+            long now,
+            ProcessRunner commands,
+            Executor loop,
+            BiConsumer<CommandCheck, Result> ended) {
         super(target);
         ExternalCommand command = target.plan.command();
         InetSocketAddress address = target.address().orElseThrow();

@@ -17,7 +17,11 @@ import org.bolabaden.outrider.support.process.ProcessRunner;
  * @param commands run the commands of {@code exec} checks, each on its own thread
  */
 record Workers(
-        NameService names, ExecutorService lookups, ExecutorService patient, ExecutorService tls, ProcessRunner commands)
+        NameService names,
+        ExecutorService lookups,
+        ExecutorService patient,
+        ExecutorService tls,
+        ProcessRunner commands)
         implements AutoCloseable {
     // The number of lookup threads. If the name server is down at the start, each lookup holds a thread for ten
     // seconds, and even names from the hosts file have to wait for a free one.

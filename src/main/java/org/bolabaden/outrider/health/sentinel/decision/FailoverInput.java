@@ -42,7 +42,11 @@ record FailoverInput(
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
     FailoverInput(
-            SentinelQuorum roster, Map<SentinelId, Sentinel> heard, LastRoleReplies roles, CurrentPrimary standing, Instant now) {
+            SentinelQuorum roster,
+            Map<SentinelId, Sentinel> heard,
+            LastRoleReplies roles,
+            CurrentPrimary standing,
+            Instant now) {
         this(roster, heard, roles, standing, now, voicesAmong(heard, roster, now));
     }
 

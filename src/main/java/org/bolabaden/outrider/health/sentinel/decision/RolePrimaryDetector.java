@@ -20,7 +20,11 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param serving the backends that HAProxy had ready when it first answered
  */
 public record RolePrimaryDetector(
-        TrackedMaster followed, CurrentPrimary standing, LastRoleReplies roles, Set<BackendId> serving, FailoverHistory timeline)
+        TrackedMaster followed,
+        CurrentPrimary standing,
+        LastRoleReplies roles,
+        Set<BackendId> serving,
+        FailoverHistory timeline)
         implements PrimaryDetector {
     // A primary keeps its role through this much silence, three ROLE requests a second apart. A restart of Redis that
     // loads no data is shorter.

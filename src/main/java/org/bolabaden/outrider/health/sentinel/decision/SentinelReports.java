@@ -18,7 +18,10 @@ import org.bolabaden.outrider.support.names.Endpoint;
  * @param roster the Sentinels that count towards the majority
  */
 public record SentinelReports(
-        Map<SentinelId, Sentinel> sentinels, Map<Endpoint, SentinelId> places, LastRoleReplies roles, SentinelQuorum roster) {
+        Map<SentinelId, Sentinel> sentinels,
+        Map<Endpoint, SentinelId> places,
+        LastRoleReplies roles,
+        SentinelQuorum roster) {
     public SentinelReports {
         sentinels = Map.copyOf(sentinels);
         places = Map.copyOf(places);

@@ -70,8 +70,8 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
 
     private List<Endpoint> sentinelsThatSee(Endpoint replica, SentinelReplicaView.Flaw flaw) {
         // A Sentinel that does not see the primary either is a risk of its own.
-        return known.sentinelsThat(said ->
-                !said.callsPrimaryDown() && said.watched().contains(new SentinelReplicaView(replica, Optional.of(flaw))));
+        return known.sentinelsThat(said -> !said.callsPrimaryDown()
+                && said.watched().contains(new SentinelReplicaView(replica, Optional.of(flaw))));
     }
 
     /** A Redis that hangs still passes a check of its port. One that only this node misses is no risk. */

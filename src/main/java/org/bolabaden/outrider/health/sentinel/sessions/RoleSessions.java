@@ -16,8 +16,8 @@ import org.bolabaden.outrider.config.registry.PrimarySource;
 import org.bolabaden.outrider.config.registry.values.ServiceName;
 import org.bolabaden.outrider.health.sentinel.answers.PrimaryFacts;
 import org.bolabaden.outrider.health.sentinel.answers.RedisRole;
-import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
+import org.bolabaden.outrider.health.sentinel.decision.SentinelUpdate;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
@@ -98,7 +98,8 @@ final class RoleSessions {
         publishStatus();
     }
 
-    private static Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted(Collection<SinglePrimaryService> watches) {
+    private static Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted(
+            Collection<SinglePrimaryService> watches) {
         Map<ConnectionTarget, Map<ServiceName, SinglePrimaryService>> wanted = new HashMap<>();
         for (SinglePrimaryService watch : watches) {
             for (Endpoint address : watch.listed().keySet()) {

@@ -104,7 +104,8 @@ public class SentinelConnector implements InboundConnector {
      * @param urgent the services whose primary may change soon
      * @param offered the addresses of the offered primaries, each with whether it is asked five times a second
      */
-    public void follow(Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
+    public void follow(
+            Collection<SinglePrimaryService> watches, Set<ServiceName> urgent, Map<Endpoint, Boolean> offered) {
         Sessions all = sessions;
         if (all != null) {
             List<SinglePrimaryService> wanted = List.copyOf(watches);

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.health.sentinel.answers.MasterView;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelEvent;
 import org.bolabaden.outrider.health.sentinel.answers.SentinelId;
 import org.bolabaden.outrider.health.sentinel.decision.PrimarySignalMessage;
-import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.health.sentinel.decision.SinglePrimaryService;
+import org.bolabaden.outrider.health.sentinel.decision.TrackedMaster;
 import org.bolabaden.outrider.support.names.Endpoint;
 import org.bolabaden.outrider.support.names.HostResolver;
 import org.bolabaden.outrider.support.observe.Event;
@@ -52,7 +52,8 @@ final class SentinelSessions {
     private Set<ServiceName> urgent = Set.of();
     private boolean looksAgain;
     private final ObservableValue<List<ConnectionStatus>> reached = new ObservableValue<>(List.of());
-    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts = new ObservableValue<>(Map.of());
+    private final ObservableValue<Map<ServiceName, Map<Endpoint, SentinelFacts>>> facts =
+            new ObservableValue<>(Map.of());
 
     /** One Sentinel, reached with one login and TLS setting. */
     private static final class Member {
@@ -169,7 +170,8 @@ final class SentinelSessions {
         services.forEach(service -> member.relays.computeIfAbsent(
                 service,
                 name -> new SentinelSignalSequencer(
-                        member.session.place().address(), signal -> out.offer(new PrimarySignalMessage(name, signal)))));
+                        member.session.place().address(),
+                        signal -> out.offer(new PrimarySignalMessage(name, signal)))));
         member.session.about(
                 services.stream()
                         .map(followed::get)

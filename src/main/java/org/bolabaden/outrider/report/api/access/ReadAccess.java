@@ -128,7 +128,8 @@ public class ReadAccess {
         if (unreadable.isPresent()) {
             tokens.unreadable(unreadable.get());
             refused.accept(new Refusal(
-                    403, "the sidecar cannot read a token file set under 'api:', so it refuses this request:"
+                    403,
+                    "the sidecar cannot read a token file set under 'api:', so it refuses this request:"
                             + " look at its log"));
         } else if (tokens.isOneTooMany(request)) {
             // The refusal is delayed by a timer, so that a guessing client gets one answer a second on each connection

@@ -38,7 +38,8 @@ final class ContainerAccessFactory {
                 () -> stages.overview().causes());
     }
 
-    ContainerAccessFactory(TcpBindAddresses bound, Supplier<Optional<InetAddress>> dockerAddress, Supplier<List<Cause>> causes) {
+    ContainerAccessFactory(
+            TcpBindAddresses bound, Supplier<Optional<InetAddress>> dockerAddress, Supplier<List<Cause>> causes) {
         this.bound = bound;
         this.dockerAddress = dockerAddress;
         this.causes = causes;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.config.registry.Backend;
 import org.bolabaden.outrider.config.registry.Service;
-import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.routes.GuardMiddlewareKind;
+import org.bolabaden.outrider.config.registry.routes.ReplicaMode;
 import org.bolabaden.outrider.config.registry.values.NodeName;
 import org.bolabaden.outrider.fleet.discovery.ConfiguredService;
 import org.bolabaden.outrider.fleet.discovery.DiscoveryStatus;
@@ -239,7 +239,8 @@ public final class DiscoveredJson {
         NodeName self = stages.services().nameOf(stages.settings().node());
         return stages.discovery().view().own().stream()
                 .flatMap(word ->
-                        org.bolabaden.outrider.fleet.discovery.DiscoveredApplication.of(word, self, stages.services()).stream())
+                        org.bolabaden.outrider.fleet.discovery.DiscoveredApplication.of(word, self, stages.services())
+                                .stream())
                 .map(one -> new Application(one.name(), one.routers(), one.services()))
                 .toList();
     }

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.fleet.peers.Peer;
 import org.bolabaden.outrider.health.drain.DrainId;
 import org.bolabaden.outrider.health.drain.DrainTarget;
 import org.bolabaden.outrider.health.drain.RemainingSessions;
-import org.bolabaden.outrider.report.stages.ServiceMaintenanceNotice;
 import org.bolabaden.outrider.report.stages.QueryableStages;
+import org.bolabaden.outrider.report.stages.ServiceMaintenanceNotice;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** Drains as JSON, with their open sessions in the proxies. This is public API: change it only on purpose. */
@@ -121,7 +121,9 @@ public final class DrainsJson {
     }
 
     public static Drain drain(
-            org.bolabaden.outrider.health.drain.Drain drain, QueryableStages stages, Map<BackendId, SessionCount.Busy> busy) {
+            org.bolabaden.outrider.health.drain.Drain drain,
+            QueryableStages stages,
+            Map<BackendId, SessionCount.Busy> busy) {
         Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
         List<BackendId> drained = drain.target().among(stages.drainable());
         drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));

@@ -88,7 +88,8 @@ public record NameJson(String name, Optional<String> service, List<StepResult> s
         return of(host, Optional.of(Destination.of(plan, judged.state())), judged, stages);
     }
 
-    private static NameJson of(String host, Optional<Destination> to, NodeStateWithVerdict judged, QueryableStages stages)
+    private static NameJson of(
+            String host, Optional<Destination> to, NodeStateWithVerdict judged, QueryableStages stages)
             throws InterruptedException {
         RequestPathTracer steps = new RequestPathTracer(judged.state(), judged.overview(), host, to);
         return new NameJson(

@@ -184,7 +184,8 @@ public final class ServiceJson {
         return Stream.concat(
                         all.services().values().stream()
                                 .map(plan -> service(plan, health, proxies, stages, accesses, details)),
-                        PlannedRouting.of(all).passed().stream().map(passed -> PassthroughServiceJson.of(passed, details)))
+                        PlannedRouting.of(all).passed().stream()
+                                .map(passed -> PassthroughServiceJson.of(passed, details)))
                 .toList();
     }
 

@@ -66,7 +66,8 @@ final class ServiceLookup {
      * Returns the 404 error for a request that goes to a router without a service of Outrider's. A text without a path
      * may also be a misspelt service name that a catch-all matched, so the message then covers both cases.
      */
-    private static NotFoundException notServed(String asked, RequestDestination.OtherRouter router, QueryableStages stages) {
+    private static NotFoundException notServed(
+            String asked, RequestDestination.OtherRouter router, QueryableStages stages) {
         return new NotFoundException(
                 asked.contains("/")
                         ? "no service gets this request: it " + router.told()

@@ -20,7 +20,11 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
         return new ChannelRequest(HttpMethod.POST, url, headers, body);
     }
 
-    static ChannelRequest of(Delivery delivery, NotificationReceiver.Channel channel, NotificationReceiver.Pace pace, SecretFiles secrets)
+    static ChannelRequest of(
+            Delivery delivery,
+            NotificationReceiver.Channel channel,
+            NotificationReceiver.Pace pace,
+            SecretFiles secrets)
             throws IOException {
         Message message = delivery.message();
         URI url = secrets.url(channel.url());

@@ -102,7 +102,8 @@ public final class MessageSender {
         }
     }
 
-    private Future<Outcome> send(Delivery delivery, NotificationReceiver receiver, SecretFiles secrets) throws IOException {
+    private Future<Outcome> send(Delivery delivery, NotificationReceiver receiver, SecretFiles secrets)
+            throws IOException {
         Message message = delivery.message();
         return switch (receiver.target()) {
             case Webhook hook -> webhook(message, receiver, hook, secrets);

@@ -43,7 +43,8 @@ final class ReceiverIdentity {
             case NotificationReceiver.Ntfy ntfy -> place(secrets.url(ntfy.url()));
             case NotificationReceiver.Discord discord -> place(secrets.url(discord.url()));
             case NotificationReceiver.Slack slack -> place(secrets.url(slack.url()));
-            case NotificationReceiver.Channel channel -> place(secrets.url(channel.url())) + " " + room(channel, secrets);
+            case NotificationReceiver.Channel channel ->
+                place(secrets.url(channel.url())) + " " + room(channel, secrets);
             case NotificationReceiver.Email email ->
                 scope(email.server().host()) + email.server() + " " + new TreeSet<>(email.to());
         };

@@ -23,8 +23,8 @@ import org.bolabaden.outrider.report.notify.SenderStagger;
 import org.bolabaden.outrider.support.cause.Cause;
 import org.bolabaden.outrider.support.observe.Event;
 import org.bolabaden.outrider.support.observe.EventSink;
-import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.bolabaden.outrider.support.observe.PeriodicWorker;
+import org.bolabaden.outrider.support.observe.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,7 +237,8 @@ final class ReceiverWorker implements AutoCloseable {
             case Outcome.Failed failed -> {
                 undelivered = Optional.of(delivery);
                 counts.failed(receiver.name());
-                DeliveryRetrySchedule next = new DeliveryRetrySchedule(retries.map(DeliveryRetrySchedule::failures).orElse(0) + 1, failed, clock.instant());
+                DeliveryRetrySchedule next = new DeliveryRetrySchedule(
+                        retries.map(DeliveryRetrySchedule::failures).orElse(0) + 1, failed, clock.instant());
                 retries = Optional.of(next);
                 if (next.isFault()) {
                     fault.begins(failed.words() + "; Outrider retries, and keeps the pending alerts", now);

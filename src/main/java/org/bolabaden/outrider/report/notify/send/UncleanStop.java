@@ -35,14 +35,12 @@ public final class UncleanStop implements Stage {
     @Override
     public void start() {
         FILE.readIfIntact(file, Running::boot)
-                .ifPresent(
-                        before -> receivers.emit(
-                                Event.error(AlarmType.UNCLEAN_STOP.word())
-                                        .reason(
-                                                before.equals(BootId.read())
-                                                        ? "Outrider was killed or has crashed, and is running again"
-                                                        : "this host went down without a shutdown, as in a"
-                                                                + " power cut, and is back up")));
+                .ifPresent(before -> receivers.emit(Event.error(AlarmType.UNCLEAN_STOP.word())
+                        .reason(
+                                before.equals(BootId.read())
+                                        ? "Outrider was killed or has crashed, and is running again"
+                                        : "this host went down without a shutdown, as in a"
+                                                + " power cut, and is back up")));
     }
 
     @Override

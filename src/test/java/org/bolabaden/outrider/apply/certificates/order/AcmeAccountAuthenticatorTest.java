@@ -12,7 +12,8 @@ class AcmeAccountAuthenticatorTest {
             OrderReportJson.write(OrderReport.empty(new NodeName("alder"), "https://ca.example.org/dir", OURS));
 
     static AcmeAccountAuthenticator under(String token) {
-        return new AcmeAccountAuthenticator(thumbprint -> Optional.of(Integer.toHexString((token + thumbprint).hashCode())));
+        return new AcmeAccountAuthenticator(
+                thumbprint -> Optional.of(Integer.toHexString((token + thumbprint).hashCode())));
     }
 
     @Test

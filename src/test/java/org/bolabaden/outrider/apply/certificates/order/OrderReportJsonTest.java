@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.apply.certificates.order.acme.FailedChallenge;
-import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.bolabaden.outrider.apply.certificates.order.acme.Http01SelfTestResult;
+import org.bolabaden.outrider.apply.certificates.order.acme.OrderException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +22,8 @@ class OrderReportJsonTest {
                 OrderingFleet.SHOP,
                 OrderException.lost("it was lost")
                         .ofChallenge(
-                                new FailedChallenge(true, true, Optional.of(new Http01SelfTestResult.Digest(-7, 9))), "wait"),
+                                new FailedChallenge(true, true, Optional.of(new Http01SelfTestResult.Digest(-7, 9))),
+                                "wait"),
                 fleet.now);
         book.failed(OrderingFleet.SHOP, OrderException.local("it failed", "mend it"), fleet.now);
         book.force(names -> true);

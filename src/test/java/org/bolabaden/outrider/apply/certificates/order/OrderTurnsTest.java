@@ -197,8 +197,9 @@ class OrderTurnsTest {
         authority.down = true;
         fleet.run(Duration.ofDays(2));
         assertThat(fleet.nodes)
-                .allSatisfy(node -> assertThat(
-                                OrderStatusList.of(node.book, fleet.now).getFirst().failure())
+                .allSatisfy(node -> assertThat(OrderStatusList.of(node.book, fleet.now)
+                                .getFirst()
+                                .failure())
                         .isPresent());
 
         authority.down = false;
@@ -206,8 +207,9 @@ class OrderTurnsTest {
 
         assertThat(authority.issues).hasSize(2);
         assertThat(fleet.nodes)
-                .allSatisfy(node -> assertThat(
-                                OrderStatusList.of(node.book, fleet.now).getFirst().failure())
+                .allSatisfy(node -> assertThat(OrderStatusList.of(node.book, fleet.now)
+                                .getFirst()
+                                .failure())
                         .isEmpty());
     }
 

@@ -61,7 +61,8 @@ public final class HostileProviders {
         int status =
                 input.length == 0 ? 200 : List.of(200, 200, 404, 429, 500, 403).get(input.length % 6);
         String body = new String(input, StandardCharsets.UTF_8);
-        JsonNode answer = CloudflareResponseParser.judge(new VertxHttpClient.Answer(status, Optional.of(body), body), SECRETS);
+        JsonNode answer =
+                CloudflareResponseParser.judge(new VertxHttpClient.Answer(status, Optional.of(body), body), SECRETS);
         List<String> told = new ArrayList<>();
         for (JsonNode one : answer.path("result")) {
             CloudflareResponseParser.record(one).map(ZoneRecord::toString).ifPresent(told::add);

@@ -96,7 +96,8 @@ class ProviderCallsTest {
 
     @Test
     void aProviderIsNotSpokenToWhoseCertificateNobodyTrusts() {
-        assertThat(catchThrowableOfType(IOException.class, () -> web.call(VertxHttpClient.request(HttpMethod.GET, url), "")))
+        assertThat(catchThrowableOfType(
+                        IOException.class, () -> web.call(VertxHttpClient.request(HttpMethod.GET, url), "")))
                 .isNotNull();
         assertThat(hosts).isEmpty();
     }

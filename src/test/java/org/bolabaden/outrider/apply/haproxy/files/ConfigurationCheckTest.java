@@ -96,7 +96,8 @@ class ConfigurationCheckTest {
     void aProgramThatHangsIsKilledInTime() throws Exception {
         Path program = Files.writeString(directory.resolve("haproxy"), "#!/bin/sh\nsleep 60\n");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-        ConfigurationCheck check = new ConfigurationCheck(new ProcessRunner(), Duration.ofMillis(200), Optional.of(program));
+        ConfigurationCheck check =
+                new ConfigurationCheck(new ProcessRunner(), Duration.ofMillis(200), Optional.of(program));
 
         assertThat(check.problems(List.of(new Candidates(directory).builtin("a.cfg", GOOD))))
                 .singleElement()

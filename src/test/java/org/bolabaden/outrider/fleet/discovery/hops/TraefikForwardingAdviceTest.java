@@ -13,8 +13,8 @@ import org.bolabaden.outrider.config.registry.routes.EntryPoints;
 import org.bolabaden.outrider.fleet.discovery.links.KnownHops;
 import org.bolabaden.outrider.fleet.discovery.offers.Offers;
 import org.bolabaden.outrider.fleet.discovery.offers.TraefikEdgeSettings;
-import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.fleet.discovery.own.EdgeSettingsReader;
+import org.bolabaden.outrider.fleet.discovery.own.MultiHopTraefikSettings;
 import org.bolabaden.outrider.fleet.traefik.TraefikApi;
 import org.bolabaden.outrider.fleet.traefik.TraefikApiListReader;
 import org.bolabaden.outrider.fleet.traefik.TraefikProcess;
@@ -54,8 +54,8 @@ class TraefikForwardingAdviceTest {
                     List.of(),
                     List.of(),
                     "");
-            MultiHopTraefikSettings settings =
-                    MultiHopTraefikSettings.read(config, new EntryPoints(Optional.empty(), Optional.of("web"), false, false));
+            MultiHopTraefikSettings settings = MultiHopTraefikSettings.read(
+                    config, new EntryPoints(Optional.empty(), Optional.of("web"), false, false));
             return new TraefikForwardingAdvice(settings, api.usesTlsChallenge(), hasResolver)
                     .lines(
                             Offers.choices(

@@ -30,8 +30,8 @@ class OfferValidatorTest {
     @ValueSource(strings = {"two\nlines", "a\ttab", "caf\u00e9"})
     void theNamesOfARouterAndOfItsTlsOptionsMustBePrintableAscii(String name) {
         assertThat(OfferValidator.canBe(label(name, WHOLE, 10))).isFalse();
-        assertThat(OfferValidator.canBe(
-                        PAGES.with(EdgeScheme.HTTPS, new OfferedSchemeRouter(10, 10, name, HeaderHopRequirements.NONE))))
+        assertThat(OfferValidator.canBe(PAGES.with(
+                        EdgeScheme.HTTPS, new OfferedSchemeRouter(10, 10, name, HeaderHopRequirements.NONE))))
                 .isFalse();
     }
 

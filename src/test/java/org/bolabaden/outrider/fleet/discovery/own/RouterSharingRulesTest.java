@@ -99,7 +99,9 @@ class RouterSharingRulesTest {
         RouteJson.write(route, told);
 
         assertThat(RouteJson.read(told).map(OfferedRoute::guard)).contains(guard);
-        assertThat(told.path("login").asBoolean()).as("for earlier releases").isEqualTo(guard != GuardMiddlewareKind.NONE);
+        assertThat(told.path("login").asBoolean())
+                .as("for earlier releases")
+                .isEqualTo(guard != GuardMiddlewareKind.NONE);
     }
 
     @Test

@@ -25,7 +25,8 @@ class LeaseRulesTest {
 
     /** The report of a node that asks this node for the store. */
     private static SniForwardingLeases asking(long id, int depth) {
-        return new SniForwardingLeases(id, List.of(new SniForwardingLease(STORE, SELF, id, depth)), List.of(), List.of(), 0);
+        return new SniForwardingLeases(
+                id, List.of(new SniForwardingLease(STORE, SELF, id, depth)), List.of(), List.of(), 0);
     }
 
     private static SniForwardingLeases idle(long serial) {
@@ -50,9 +51,11 @@ class LeaseRulesTest {
 
     @Test
     void anOwnerGrantsOnlyWhatIsAskedOfItself() {
-        SniForwardingLeases ofAnother = new SniForwardingLeases(7, List.of(new SniForwardingLease(STORE, THIRD, 7, 0)), List.of(), List.of(), 0);
+        SniForwardingLeases ofAnother = new SniForwardingLeases(
+                7, List.of(new SniForwardingLease(STORE, THIRD, 7, 0)), List.of(), List.of(), 0);
 
-        SniForwardingLeases next = SniForwardingLeases.NONE.next(serving(Map.of(FIRST, ofAnother, SECOND, asking(8, 0)), 0), NOW);
+        SniForwardingLeases next =
+                SniForwardingLeases.NONE.next(serving(Map.of(FIRST, ofAnother, SECOND, asking(8, 0)), 0), NOW);
 
         assertThat(next.granted()).containsExactly(new SniForwardingLease(STORE, SECOND, 8, 0));
     }
@@ -75,7 +78,8 @@ class LeaseRulesTest {
         Map<NodeName, SniForwardingLeases> heard = Map.of(SECOND, asking(8, 0));
         SniForwardingLeases asked = SniForwardingLeases.NONE.next(passing(heard), NOW);
 
-        SniForwardingLeases waiting = asked.next(serving(heard, asked.retired()), NOW).next(serving(heard, asked.retired()), NOW);
+        SniForwardingLeases waiting =
+                asked.next(serving(heard, asked.retired()), NOW).next(serving(heard, asked.retired()), NOW);
         SniForwardingLeases dropped = waiting.next(serving(heard, waiting.retired()), NOW);
 
         assertThat(waiting.ending()).isEqualTo(asked.asked());
@@ -94,29 +98,35 @@ class LeaseRulesTest {
     @ParameterizedTest
     @CsvSource({"7, 1", "8, 0", "9, 0"})
     void aReportWithoutTheLeaseEndsTheGrantUnlessItIsOlder(long serial, int grants) {
-        SniForwardingLeases next = granting(new SniForwardingLease(STORE, SECOND, 8, 0)).next(serving(Map.of(SECOND, idle(serial)), 0), NOW);
+        SniForwardingLeases next = granting(new SniForwardingLease(STORE, SECOND, 8, 0))
+                .next(serving(Map.of(SECOND, idle(serial)), 0), NOW);
 
         assertThat(next.granted()).hasSize(grants);
     }
 
     @Test
     void aGrantEndsWhenItsNodeLeavesTheFleet() {
-        SniForwardingLeases next = granting(new SniForwardingLease(STORE, SECOND, 8, 0)).next(serving(Map.of(), 0), NOW);
+        SniForwardingLeases next =
+                granting(new SniForwardingLease(STORE, SECOND, 8, 0)).next(serving(Map.of(), 0), NOW);
 
         assertThat(next.granted()).isEmpty();
     }
 
     @Test
     void theSecondNodeOfAChainAsksAndTellsItsDepth() {
-        SniForwardingLeases next = granting(new SniForwardingLease(STORE, SECOND, 8, 0)).next(passing(Map.of(SECOND, asking(8, 0))), NOW);
+        SniForwardingLeases next =
+                granting(new SniForwardingLease(STORE, SECOND, 8, 0)).next(passing(Map.of(SECOND, asking(8, 0))), NOW);
 
-        assertThat(next.asked()).extracting(SniForwardingLease::node, SniForwardingLease::depth).containsExactly(tuple(FIRST, 1));
+        assertThat(next.asked())
+                .extracting(SniForwardingLease::node, SniForwardingLease::depth)
+                .containsExactly(tuple(FIRST, 1));
         assertThat(next.blocking(STORE)).isEmpty();
     }
 
     @Test
     void theThirdNodeOfAChainAsksForNoLeaseAndNamesTheNodeBeforeIt() {
-        SniForwardingLeases next = granting(new SniForwardingLease(STORE, SECOND, 8, 0), new SniForwardingLease(STORE, THIRD, 9, 1))
+        SniForwardingLeases next = granting(
+                        new SniForwardingLease(STORE, SECOND, 8, 0), new SniForwardingLease(STORE, THIRD, 9, 1))
                 .next(passing(Map.of(SECOND, asking(8, 0), THIRD, asking(9, 1))), NOW);
 
         assertThat(next.asked()).isEmpty();
@@ -126,7 +136,8 @@ class LeaseRulesTest {
 
     @Test
     void theThirdNodeAsksOnceTheChainBeforeItHasShrunk() {
-        SniForwardingLeases next = granting(new SniForwardingLease(STORE, THIRD, 9, 1)).next(passing(Map.of(THIRD, asking(9, 0))), NOW);
+        SniForwardingLeases next =
+                granting(new SniForwardingLease(STORE, THIRD, 9, 1)).next(passing(Map.of(THIRD, asking(9, 0))), NOW);
 
         assertThat(next.asked()).extracting(SniForwardingLease::node).containsExactly(FIRST);
     }
@@ -136,7 +147,8 @@ class LeaseRulesTest {
         SniForwardingLeases owner = granting(new SniForwardingLease(STORE, SELF, 8, 0));
 
         SniForwardingLeases reborn = SniForwardingLeases.NONE.next(withoutNames(Map.of(FIRST, owner)), NOW);
-        SniForwardingLeases told = owner.next(new SniForwardingLeases.Input(FIRST, Map.of(), Set.of(STORE), Map.of(SELF, reborn), 0), NOW);
+        SniForwardingLeases told =
+                owner.next(new SniForwardingLeases.Input(FIRST, Map.of(), Set.of(STORE), Map.of(SELF, reborn), 0), NOW);
 
         assertThat(told.granted()).isEmpty();
     }
@@ -144,7 +156,9 @@ class LeaseRulesTest {
     @Test
     void aCurrentGrantOrOneForAnotherNodeCausesNoNewReport() {
         SniForwardingLeases asked = SniForwardingLeases.NONE.next(passing(Map.of()), NOW);
-        SniForwardingLeases owner = granting(new SniForwardingLease(STORE, SELF, asked.serial(), 0), new SniForwardingLease(STORE, SECOND, 9_000, 0));
+        SniForwardingLeases owner = granting(
+                new SniForwardingLease(STORE, SELF, asked.serial(), 0),
+                new SniForwardingLease(STORE, SECOND, 9_000, 0));
 
         assertThat(asked.next(passing(Map.of(FIRST, owner)), NOW)).isEqualTo(asked);
     }

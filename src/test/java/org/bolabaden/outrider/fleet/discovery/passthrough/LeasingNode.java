@@ -48,7 +48,8 @@ final class LeasingNode {
     void decide(Instant now) {
         if (!purging) {
             Set<SniName> claimed = container ? Set.of(NAME) : Set.of();
-            leases = leases.next(new SniForwardingLeases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
+            leases = leases.next(
+                    new SniForwardingLeases.Input(name, Map.of(NAME, wanted()), claimed, heardLeases(), seenMark), now);
             reports.add(new Report(container, leases));
         }
     }

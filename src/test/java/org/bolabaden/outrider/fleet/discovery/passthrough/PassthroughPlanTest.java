@@ -96,10 +96,11 @@ class PassthroughPlanTest {
     /** The outcome when the hop is proven, and the owner has granted all that this node asks for. */
     private static PassthroughPlan.Outcome outcome(LocalSniClaims local, JsonNode said) {
         List<SniClaim> claims = PassthroughJson.read(said).claims();
-        SniForwardingLeases asked = SniForwardingLeases.NONE.next(plan(local, claims, SniForwardingLeases.NONE).input(0), Instant.EPOCH);
+        SniForwardingLeases asked = SniForwardingLeases.NONE.next(
+                plan(local, claims, SniForwardingLeases.NONE).input(0), Instant.EPOCH);
         Set<SniName> names = claims.stream().map(SniClaim::name).collect(Collectors.toSet());
-        SniForwardingLeases granted =
-                SniForwardingLeases.NONE.next(new SniForwardingLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+        SniForwardingLeases granted = SniForwardingLeases.NONE.next(
+                new SniForwardingLeases.Input(OWNER, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         PassthroughPlan plan = plan(local, claims, granted);
         return plan.outcome(
                 asked, new PassthroughPortProbes.Results(plan.questions().keySet(), Set.of()), Set.of());
@@ -111,7 +112,8 @@ class PassthroughPlanTest {
         return new PassthroughPlan(
                 local,
                 List.copyOf(local.claims()),
-                new PassthroughPeers(SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), PassthroughOutages.NONE));
+                new PassthroughPeers(
+                        SELF, Set.of(OWNER), Map.of(OWNER, owner), Map.of(), List.of(), PassthroughOutages.NONE));
     }
 
     private static void assertClosed(PassthroughPlan.Outcome outcome, String reason) {

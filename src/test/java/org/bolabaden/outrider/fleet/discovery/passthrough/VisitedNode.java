@@ -127,7 +127,8 @@ final class VisitedNode {
 
     /** Starts with a lease on the store that this node has granted, and whose end it has not heard of. */
     VisitedNode hasGranted(NodeName node, int depth) {
-        earlier = new SniForwardingLeases(5, List.of(), List.of(), List.of(new SniForwardingLease(STORE, node, 5, depth)), 0);
+        earlier = new SniForwardingLeases(
+                5, List.of(), List.of(), List.of(new SniForwardingLease(STORE, node, 5, depth)), 0);
         return this;
     }
 
@@ -186,7 +187,8 @@ final class VisitedNode {
         Set<SniName> names = theirs.stream().map(SniClaim::name).collect(Collectors.toSet());
         SniForwardingLeases leases = notGranting.contains(node)
                 ? SniForwardingLeases.NONE
-                : SniForwardingLeases.NONE.next(new SniForwardingLeases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
+                : SniForwardingLeases.NONE.next(
+                        new SniForwardingLeases.Input(node, Map.of(), names, Map.of(SELF, asked), 0), Instant.EPOCH);
         return new PassthroughPeers.Peer(
                 Optional.of(edgeOf(node)),
                 new PassthroughOffers(theirs, leases),

@@ -153,7 +153,8 @@ public final class HostileAnswers {
     }
 
     private static Reading command(byte[] input) {
-        ProcessRunner.Result ended = new ProcessRunner.Result.Ended(input.length % 3, new String(input, StandardCharsets.UTF_8));
+        ProcessRunner.Result ended =
+                new ProcessRunner.Result.Ended(input.length % 3, new String(input, StandardCharsets.UTF_8));
         return Reading.of(ExternalCommand.judge(ended).isEmpty())
                 .telling(ExternalCommand.said(java.util.List.of(), ended));
     }

@@ -43,7 +43,8 @@ class RedisCheckTest {
         engine.close();
     }
 
-    private static Backends asking(int port, Optional<Role> role, Optional<Duration> lag, Optional<LoginCredentials> login) {
+    private static Backends asking(
+            int port, Optional<Role> role, Optional<Duration> lag, Optional<LoginCredentials> login) {
         return Backends.at(port)
                 .timeout(LONG)
                 .check(common -> new Check.Redis(common, role, lag, login, Optional.empty()));

@@ -62,7 +62,9 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
             Map<Endpoint, LastRoleReplies.Answer> all = new HashMap<>();
-            now.roles().answers().forEach((one, role) -> all.put(one, new LastRoleReplies.Answer(role.role(), now.now())));
+            now.roles()
+                    .answers()
+                    .forEach((one, role) -> all.put(one, new LastRoleReplies.Answer(role.role(), now.now())));
             return FailoverRules.decide(roles(now, all), listed);
         }
     },

@@ -74,7 +74,8 @@ class LastRoleRepliesTest {
 
     @Test
     void aBackendIsSilentFromItsLastAnswerOn() {
-        LastRoleReplies roles = answered(LastRoleReplies.none(START).after(tick(2)), A, 2, 2).after(tick(4));
+        LastRoleReplies roles =
+                answered(LastRoleReplies.none(START).after(tick(2)), A, 2, 2).after(tick(4));
 
         assertThat(roles.silent(A, SILENT)).isFalse();
         assertThat(roles.silent(B, SILENT)).as("never heard").isTrue();
@@ -91,7 +92,8 @@ class LastRoleRepliesTest {
 
     @Test
     void anAnswerToAnEarlierQuestionDoesNotOvertakeALaterOne() {
-        LastRoleReplies late = known().after(new SentinelUpdate.Answered(at(1), A, new RedisRole.Replica(B, true), at(-1)));
+        LastRoleReplies late =
+                known().after(new SentinelUpdate.Answered(at(1), A, new RedisRole.Replica(B, true), at(-1)));
         LastRoleReplies ofTheFuture =
                 known().after(new SentinelUpdate.Answered(at(1), A, new RedisRole.Replica(B, true), at(1.001)));
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** The lines with which a container reaches a tcp service, and what keeps them from working. */
 class ContainerAccessFactoryTest {
-    private static final Service DB =
-            Service.ofContainers(new ServiceName("db"), Section.TCP, OptionalInt.of(5432), List.of(), ReplicaMode.UNSAID);
+    private static final Service DB = Service.ofContainers(
+            new ServiceName("db"), Section.TCP, OptionalInt.of(5432), List.of(), ReplicaMode.UNSAID);
 
     private static ContainerAccess access(List<String> bound, Cause... causes) {
         return new ContainerAccessFactory(

@@ -41,7 +41,8 @@ public final class HostileReceivers {
         secrets.secret(token);
         String body = new String(input, StandardCharsets.UTF_8);
         int status = List.of(200, 302, 429, 500, 403, 429).get(input.length % 6);
-        VertxHttpClient.Answer answer = new VertxHttpClient.Answer(status, body.lines().findFirst(), body);
+        VertxHttpClient.Answer answer =
+                new VertxHttpClient.Answer(status, body.lines().findFirst(), body);
         return switch (HttpPost.judge(answer)) {
             case Outcome.Delivered taken -> Reading.taken().telling(MessageSender.told(taken.words(), secrets));
             case Outcome.PartlyDelivered partly -> Reading.taken().telling(partly.words());

@@ -77,7 +77,12 @@ class MessageSenderTest {
     }
 
     private static NotificationReceiver receiver(NotificationReceiver.Target target) {
-        return new NotificationReceiver("phone", target, Optional.empty(), NotificationReceiver.Selection.DEFAULT, NotificationReceiver.Pace.DEFAULT);
+        return new NotificationReceiver(
+                "phone",
+                target,
+                Optional.empty(),
+                NotificationReceiver.Selection.DEFAULT,
+                NotificationReceiver.Pace.DEFAULT);
     }
 
     private Address url(String path) {
@@ -96,8 +101,8 @@ class MessageSenderTest {
     void aWebhookGetsSignedJsonAndItsToken() throws Exception {
         NotificationReceiver.Token token = new NotificationReceiver.Token(Optional.empty(), secret("token", "tk-9471"));
 
-        Outcome outcome = deliver(
-                new NotificationReceiver.Webhook(url("/hook?x=1"), Optional.of(token), Optional.of(secret("key", "sign-me-5500"))));
+        Outcome outcome = deliver(new NotificationReceiver.Webhook(
+                url("/hook?x=1"), Optional.of(token), Optional.of(secret("key", "sign-me-5500"))));
 
         assertThat(outcome).isEqualTo(new Outcome.Delivered("HTTP 200: ok"));
         ReceivingServer.Posted posted = server.posted().getFirst();
@@ -210,7 +215,9 @@ class MessageSenderTest {
     void whoHangsIsGivenUp() throws Exception {
         server.hangs();
 
-        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).words()).isNotEmpty().matches(".*(5 s|closed|timeout).*");
+        assertThat(deliver(new NotificationReceiver.Slack(url("/x"))).words())
+                .isNotEmpty()
+                .matches(".*(5 s|closed|timeout).*");
     }
 
     @Test
@@ -227,7 +234,8 @@ class MessageSenderTest {
     void aMissingSecretIsAFailureThatNamesItsFile() throws Exception {
         Path missing = directory.resolve("missing");
 
-        assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(missing))).words())
+        assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(missing)))
+                        .words())
                 .endsWith("/missing: no such file");
         assertThat(deliver(new NotificationReceiver.Slack(new Address.InFile(secret("bad", "not a url s3cret"))))
                         .words())
@@ -242,7 +250,8 @@ class MessageSenderTest {
                 login,
                 "outrider@example.org",
                 List.of("ops@example.org", "boss@example.org"));
-        return new NotificationReceiver("mail", email, ca, NotificationReceiver.Selection.DEFAULT, NotificationReceiver.Pace.DEFAULT);
+        return new NotificationReceiver(
+                "mail", email, ca, NotificationReceiver.Selection.DEFAULT, NotificationReceiver.Pace.DEFAULT);
     }
 
     @Test

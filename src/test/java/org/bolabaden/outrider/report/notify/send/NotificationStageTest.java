@@ -74,7 +74,9 @@ class NotificationStageTest {
         return new NotificationReceiver(
                 name,
                 new NotificationReceiver.Webhook(
-                        new NotificationReceiver.Address.Written(URI.create(server.url(path))), Optional.empty(), Optional.empty()),
+                        new NotificationReceiver.Address.Written(URI.create(server.url(path))),
+                        Optional.empty(),
+                        Optional.empty()),
                 Optional.empty(),
                 Selection.DEFAULT,
                 new Pace(Duration.ZERO, groupFor, Duration.ZERO, 1_000));

@@ -58,7 +58,8 @@ class ReceiverIdentityTest {
     void webhooksAndAlertmanagerAreNeverShared() {
         assertThat(identity.of(new NotificationReceiver.Webhook(url(TOPIC), Optional.empty(), Optional.empty())))
                 .isEmpty();
-        assertThat(identity.of(new NotificationReceiver.Channel(NotificationReceiver.Messenger.ALERTMANAGER, url(TOPIC), Optional.empty(), "")))
+        assertThat(identity.of(new NotificationReceiver.Channel(
+                        NotificationReceiver.Messenger.ALERTMANAGER, url(TOPIC), Optional.empty(), "")))
                 .isEmpty();
     }
 }

@@ -98,9 +98,11 @@ public final class RenewalInfoPoller {
         try {
             AcmeClient.Suggestion said = authority.suggestion(id.get());
             said.window().ifPresent(window -> windows.put(certificate.facts().fingerprint(), window));
-            return TimeComparisons.greatest(MIN_PAUSE, TimeComparisons.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
+            return TimeComparisons.greatest(
+                    MIN_PAUSE, TimeComparisons.least(said.askAgain().orElse(USUAL_PAUSE), LONGEST_PAUSE));
         } catch (OrderException unanswered) {
-            return TimeComparisons.greatest(AFTER_FAILURE, TimeComparisons.least(unanswered.retryAfter(), LONGEST_PAUSE));
+            return TimeComparisons.greatest(
+                    AFTER_FAILURE, TimeComparisons.least(unanswered.retryAfter(), LONGEST_PAUSE));
         }
     }
 }

@@ -11,7 +11,8 @@ import org.bolabaden.outrider.config.registry.yaml.Values;
 final class ExecCheckSchema implements CheckKind {
     private static final Key<List<String>> COMMAND = Key.optional(
             "command",
-            RightsRestrictedSchema.command(CommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
+            RightsRestrictedSchema.command(
+                    CommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
             "The program and its arguments, run without a shell. Exit status 0 passes.");
     // A placeholder for a missing command. The mistake was reported, so this registry never takes effect.
     private static final List<String> MISSING = List.of("false");

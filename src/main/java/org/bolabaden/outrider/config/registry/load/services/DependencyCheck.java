@@ -39,7 +39,8 @@ final class DependencyCheck {
         for (Located<ServiceName> parent : named) {
             if (parent.value().equals(service)) {
                 mistakes.add(
-                        parent, ConfigExcerptRedactor.name(service.value()) + " depends on itself, expected another service");
+                        parent,
+                        ConfigExcerptRedactor.name(service.value()) + " depends on itself, expected another service");
             } else if (!parents.containsKey(parent.value())) {
                 List<String> known =
                         parents.keySet().stream().map(ServiceName::value).toList();
@@ -47,7 +48,9 @@ final class DependencyCheck {
                         .map(near -> "did you mean '" + near + "'?")
                         .orElse("expected the name of a service");
                 mistakes.add(
-                        parent, "no service " + ConfigExcerptRedactor.name(parent.value().value()) + ", " + remedy);
+                        parent,
+                        "no service "
+                                + ConfigExcerptRedactor.name(parent.value().value()) + ", " + remedy);
             } else {
                 once.claim(parent.value(), parent);
             }

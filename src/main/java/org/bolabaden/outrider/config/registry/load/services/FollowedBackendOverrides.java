@@ -66,8 +66,10 @@ final class FollowedBackendOverrides {
                                                 + " primary, standbys, maintenance or ignore")));
         keys.located(PrimarySchema.PRIMARY)
                 .filter(choice -> !choice.value().equals(PrimarySchema.Choice.ROLE))
-                .ifPresent(at -> mistakes.add(at, "names a backend, but the service lists none; expected"
-                        + " 'primary: role', or a list of backends"));
+                .ifPresent(at -> mistakes.add(
+                        at,
+                        "names a backend, but the service lists none; expected"
+                                + " 'primary: role', or a list of backends"));
         all.put(
                 NodeLookup.lower(service.name().value().value()),
                 new FollowedBackendOverride(

@@ -49,11 +49,13 @@ record PrimarySettingsResolver(NodeLookup nodes, ErrorCollector mistakes) {
                 .toList();
         if (meant.size() != 1 && !backends.isEmpty()) {
             String all = backends.stream()
-                    .map(backend -> ConfigExcerptRedactor.part(backend.id().endpoint().toString()))
+                    .map(backend ->
+                            ConfigExcerptRedactor.part(backend.id().endpoint().toString()))
                     .collect(Collectors.joining(", "));
             mistakes.add(
                     choice,
-                    ConfigExcerptRedactor.name(choice.value().toString()) + " is " + (meant.isEmpty() ? "none" : "more than one")
+                    ConfigExcerptRedactor.name(choice.value().toString()) + " is "
+                            + (meant.isEmpty() ? "none" : "more than one")
                             + " of its backends, expected role or one of " + all);
         }
         return meant.size() == 1 ? Optional.of(new PrimarySource.Named(meant.getFirst())) : Optional.empty();

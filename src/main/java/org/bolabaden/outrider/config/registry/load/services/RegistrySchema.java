@@ -32,7 +32,9 @@ public final class RegistrySchema {
                     IncludePattern.FORM.located(), 0, "a list of paths or globs such as [\"services.d/*.yaml\"]"),
             "More files with the same keys, relative to this one. `*`, `?`, `[]` and `**` are allowed.");
     static final Key<String> ADDRESS = Key.optional(
-            "address", RightsRestrictedSchema.host(ScalarSchemas.HOST), "Where the node is reached, if not by its name.");
+            "address",
+            RightsRestrictedSchema.host(ScalarSchemas.HOST),
+            "Where the node is reached, if not by its name.");
     static final Key<List<TableSchema.Row<String, Values>>> NODES = Key.optional(
             "nodes",
             new TableSchema<>(

@@ -35,7 +35,8 @@ final class SentinelSchema {
     private static final Key<List<Located<Endpoint>>> SENTINELS = Key.required(
             "sentinels",
             new ListSchema<>(
-                    new RightsRestrictedSchema<>(ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
+                    new RightsRestrictedSchema<>(
+                                    ScalarSchemas.ENDPOINT, (limits, sentinel) -> limits.ofHost(sentinel.host()))
                             .located(),
                     1,
                     "a list such as [\"node1:26379\", \"node2:26379\", \"node3:26379\"]"),
@@ -106,7 +107,8 @@ final class SentinelSchema {
     /** Builds the Sentinel settings, once the addresses of the nodes are known. */
     static SentinelSettings resolve(Values written, NodeLookup nodes, ErrorCollector mistakes) {
         Optional<String> own = written.get(SENTINEL_USER);
-        Optional<LoginCredentials> redis = written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
+        Optional<LoginCredentials> redis =
+                written.get(PASSWORD_FILE).map(file -> new LoginCredentials(written.get(USER), file));
         // If the Sentinels have their own password, it is unlikely to belong to the Redis user, so that user is not
         // inherited.
         Optional<LoginCredentials> login = written.get(SENTINEL_PASSWORD_FILE)

@@ -168,7 +168,8 @@ final class ServiceSchema {
                             Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireProtocolSchema.TLS, DEPENDS_ON),
                             SiteSchema.OF_HTTP.stream())
                     .forEach(key -> fields.error(
-                            key, "applies only to a service with backends, expected this setting in the"
+                            key,
+                            "applies only to a service with backends, expected this setting in the"
                                     + " containers' labels"));
         }
         return Optional.of(fields);

@@ -84,10 +84,10 @@ public final class SiteSchema {
             HEADERS,
             "Headers to set in each request to the backend. The value \"\" removes a header.");
     private static final Key<Map<String, String>> RESPONSE_HEADERS = Key.optional(
-            "response_headers", HEADERS, "Headers to set in each response to a client. The value \"\" removes a"
-                    + " header.");
-    private static final Key<Boolean> COMPRESS =
-            ScalarSchemas.flag("compress", false, "Compress text responses.");
+            "response_headers",
+            HEADERS,
+            "Headers to set in each response to a client. The value \"\" removes a" + " header.");
+    private static final Key<Boolean> COMPRESS = ScalarSchemas.flag("compress", false, "Compress text responses.");
     static final Key<Map<String, String>> REDIRECTS = Key.optional(
             "redirects",
             HeadersSchema.byName(new TableSchema<>(
@@ -118,7 +118,8 @@ public final class SiteSchema {
 
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
-            new ListSchema<>(RightsRestrictedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+            new ListSchema<>(
+                    RightsRestrictedSchema.file(FilePathSchemas.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
@@ -176,7 +177,14 @@ public final class SiteSchema {
             WireProtocolSchema.PROTOCOL,
             WireProtocolSchema.SEND_PROXY);
     public static final List<Key<?>> OF_TCP = List.of(
-            SNI, CERTIFICATE, ACCEPT_PROXY, PUBLIC, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireProtocolSchema.SEND_PROXY);
+            SNI,
+            CERTIFICATE,
+            ACCEPT_PROXY,
+            PUBLIC,
+            AccessSchema.ALLOW,
+            TIMEOUT,
+            MAX_SESSIONS,
+            WireProtocolSchema.SEND_PROXY);
 
     private SiteSchema() {}
 
@@ -267,7 +275,8 @@ public final class SiteSchema {
             refuse.accept(
                     MAX_SESSIONS, "would leave clients waiting for a former primary, expected maxclients in Redis");
             refuse.accept(
-                    WireProtocolSchema.SEND_PROXY, "Redis does not know the PROXY protocol, expected a service without it");
+                    WireProtocolSchema.SEND_PROXY,
+                    "Redis does not know the PROXY protocol, expected a service without it");
         }
         site.changes().redirects().forEach((from, to) -> {
             if (isCircle(from, to)) {

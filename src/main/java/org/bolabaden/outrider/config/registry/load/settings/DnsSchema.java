@@ -201,7 +201,9 @@ final class DnsSchema {
                 mistakes.add(name, shown + " is listed twice, expected it once");
             }
             if (zone.isPresent() && !isIn(name.value(), zone.get())) {
-                mistakes.add(name, shown + " is not in the zone, expected a name in " + ConfigExcerptRedactor.part(zone.get()));
+                mistakes.add(
+                        name,
+                        shown + " is not in the zone, expected a name in " + ConfigExcerptRedactor.part(zone.get()));
             }
         }
         return List.copyOf(known);

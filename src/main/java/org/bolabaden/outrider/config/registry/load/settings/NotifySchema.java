@@ -20,12 +20,12 @@ import org.bolabaden.outrider.config.registry.yaml.Key;
 import org.bolabaden.outrider.config.registry.yaml.ListSchema;
 import org.bolabaden.outrider.config.registry.yaml.Located;
 import org.bolabaden.outrider.config.registry.yaml.MappingSchema;
-import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.config.registry.yaml.Schema;
+import org.bolabaden.outrider.config.registry.yaml.SpellingSuggester;
 import org.bolabaden.outrider.support.observe.AlarmType;
+import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 import org.bolabaden.outrider.support.observe.Event.Level;
 import org.bolabaden.outrider.support.observe.EventNames;
-import org.bolabaden.outrider.support.observe.ConfigExcerptRedactor;
 
 /** Describes {@code notify:}, the list of the receivers of notifications. */
 final class NotifySchema {
@@ -45,8 +45,9 @@ final class NotifySchema {
             "Its name in metrics, events and 'outrider notify'. Default: its kind.");
     private static final Key<Target> WEBHOOK =
             Key.optional("webhook", NotifyTargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
-    private static final Key<Target> ALERTMANAGER =
-            key(NotificationReceiver.Messenger.ALERTMANAGER, "An Alertmanager. Defaults: repeat_after 1m, most_per_hour 1000.");
+    private static final Key<Target> ALERTMANAGER = key(
+            NotificationReceiver.Messenger.ALERTMANAGER,
+            "An Alertmanager. Defaults: repeat_after 1m, most_per_hour 1000.");
     private static final List<Key<Target>> TARGETS = List.of(
             WEBHOOK,
             Key.optional("ntfy", NotifyTargetSchemas.NTFY, "A topic of ntfy."),
@@ -145,7 +146,8 @@ final class NotifySchema {
                 .flatMap(key -> fields.get(key).stream())
                 .findFirst()
                 .map(to -> new Located<>(
-                        new NotificationReceiver(fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
+                        new NotificationReceiver(
+                                fields.get(NAME).orElse(to.kind()), to, fields.get(CA), selection, pace),
                         fields.located(NAME)
                                 .map(Located::place)
                                 .orElse(fields.mapping().place()),
@@ -171,7 +173,8 @@ final class NotifySchema {
     }
 
     /** Returns the receivers, and reports any two that have the same name. */
-    private static Optional<List<NotificationReceiver>> distinct(Located<List<Located<NotificationReceiver>>> written, DecodeContext where) {
+    private static Optional<List<NotificationReceiver>> distinct(
+            Located<List<Located<NotificationReceiver>>> written, DecodeContext where) {
         Set<String> names = new HashSet<>();
         written.value().stream()
                 .filter(receiver -> !names.add(receiver.value().name()))
@@ -179,7 +182,8 @@ final class NotifySchema {
                         .add(
                                 second,
                                 "another receiver is called "
-                                        + ConfigExcerptRedactor.name(second.value().name())
+                                        + ConfigExcerptRedactor.name(
+                                                second.value().name())
                                         + " too, expected a 'name' of its own"));
         return Optional.of(written.value().stream().map(Located::value).toList());
     }

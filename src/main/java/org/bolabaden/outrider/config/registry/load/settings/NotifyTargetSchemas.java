@@ -149,11 +149,13 @@ final class NotifyTargetSchemas {
             case GOTIFY -> server(service, OWN_TOKEN, List.of());
             case MATRIX -> server(service, OWN_TOKEN, List.of(ROOM));
             case ALERTMANAGER -> server(service, TOKEN_FILE, List.of());
-            case MATTERMOST, APPRISE, TEAMS -> channel(url -> new NotificationReceiver.Channel(service, url, Optional.empty(), ""));
+            case MATTERMOST, APPRISE, TEAMS ->
+                channel(url -> new NotificationReceiver.Channel(service, url, Optional.empty(), ""));
         };
     }
 
-    private static Schema<Target> server(NotificationReceiver.Messenger service, Key<Path> token, List<Key<String>> room) {
+    private static Schema<Target> server(
+            NotificationReceiver.Messenger service, Key<Path> token, List<Key<String>> room) {
         return MappingSchema.<Target>checked(
                         "a mapping with url and token_file",
                         Stream.<Key<?>>concat(Stream.of(URL, URL_FILE, token), room.stream())
@@ -200,7 +202,8 @@ final class NotifyTargetSchemas {
                 server,
                 fields.get(TLS).orElse(server.port() == IMPLICIT_TLS_PORT ? MailTls.TLS : MailTls.STARTTLS),
                 fields.get(USER)
-                        .flatMap(user -> fields.get(PASSWORD_FILE).map(file -> new LoginCredentials(Optional.of(user), file))),
+                        .flatMap(user ->
+                                fields.get(PASSWORD_FILE).map(file -> new LoginCredentials(Optional.of(user), file))),
                 fields.value(FROM),
                 fields.value(TO));
     }

@@ -16,9 +16,9 @@ import org.bolabaden.outrider.config.registry.settings.HealthRules.FlapDamping;
 import org.bolabaden.outrider.config.registry.settings.HealthRules.IsolationGuard;
 import org.bolabaden.outrider.config.registry.settings.HealthRules.SlowPace;
 import org.bolabaden.outrider.config.registry.settings.NodeSettings;
+import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.settings.PeerStore;
 import org.bolabaden.outrider.config.registry.settings.PoolRules;
-import org.bolabaden.outrider.config.registry.settings.NotificationReceiver;
 import org.bolabaden.outrider.config.registry.values.Percent;
 import org.bolabaden.outrider.config.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.support.names.Endpoint;
@@ -88,11 +88,13 @@ class NodeSettingsLoadTest {
                 .containsExactly("webhook", "phone", "discord", "slack", "email");
         assertThat(receivers.get(2).selection()).isEqualTo(NotificationReceiver.Selection.DEFAULT);
         assertThat(receivers.get(2).target())
-                .isEqualTo(new NotificationReceiver.Discord(new NotificationReceiver.Address.InFile(directory.resolve("secrets/discord"))));
+                .isEqualTo(new NotificationReceiver.Discord(
+                        new NotificationReceiver.Address.InFile(directory.resolve("secrets/discord"))));
         assertThat(receivers.get(1).pace())
                 .isEqualTo(new NotificationReceiver.Pace(Duration.ofMinutes(2), Duration.ZERO, Duration.ZERO, 5));
         assertThat(receivers.get(4).target())
-                .satisfies(target -> assertThat(((NotificationReceiver.Email) target).tls()).isEqualTo(NotificationReceiver.MailTls.TLS));
+                .satisfies(target -> assertThat(((NotificationReceiver.Email) target).tls())
+                        .isEqualTo(NotificationReceiver.MailTls.TLS));
         assertThat(receivers.get(4).ca()).contains(directory.resolve("ca.pem"));
         assertThat(receivers.toString()).doesNotContain("team=ops");
     }
