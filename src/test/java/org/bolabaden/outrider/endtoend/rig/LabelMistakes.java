@@ -42,7 +42,7 @@ public final class LabelMistakes {
                         })
                         .namedBy("hidden-middleware.example.org", "middleware \"shrink@docker\" does not exist")
                         .mendedBy(Remedy.described(
-                                "leaves out (\\S+), .* must have (traefik.enable)=(true)",
+                                "Traefik ignores (\\S+), .* must have (traefik.enable)=(true)",
                                 (owner, found) -> owner.turnTo(found.group(1))
                                         .relabel(labels -> labels.put(found.group(2), found.group(3))))),
                 Mistake.of(

@@ -126,7 +126,7 @@ class LongProcedures {
         run(alder, "wiki");
         awaitCopies("wiki", alder, alder);
         String anyway = Operator.printed(
-                alder.outrider().run("redeploy", "wiki", "--", "true").text(), "question: (\\S+)");
+                alder.outrider().run("redeploy", "wiki", "--", "true").text(), "confirmation, add (\\S+)");
         assertThat(on(alder)
                         .redeploys(() -> crash("wiki"), anyway, "--timeout=8s", "wiki")
                         .exit())
