@@ -174,7 +174,8 @@ class ADatabaseOnAnotherNode {
         isSeenAs("172.17.0.1", own);
         isSeenAs("198.51.100.11", "198.51.100.12");
         isSeenAs("198.51.100.13", "198.51.100.12");
-        isSeenAs("10.8.0.3", "10.8.0.2");
+        // The firewall rules against IP spoofing replace node2's trusted address.
+        isSeenAs("10.8.0.3", "172.17.0.254");
     }
 
     private static void isSeenAs(String met, String seen) {

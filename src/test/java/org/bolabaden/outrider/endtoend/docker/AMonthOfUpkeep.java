@@ -205,7 +205,8 @@ class AMonthOfUpkeep {
                 .contains("no session is left");
         second.sh("docker stop $(docker ps -q)");
         second.crash();
-        await().during(Duration.ofMinutes(1)).atMost(PATIENCE).until(onlookers::messages, List::isEmpty);
+        // Outlasts the two minutes that an alert waits by default.
+        await().during(Duration.ofMinutes(3)).atMost(PATIENCE).until(onlookers::messages, List::isEmpty);
         second.boot();
         eventually(
                 () -> assertThat(nodes.hosts().get(second, "chat.example.org")).startsWith("200"));
