@@ -33,7 +33,7 @@ public final class CertificateFaultLog implements CauseSource {
                         .reason(begun.subject() + ": " + begun.why() + ". " + begun.next())));
         changes.ended()
                 .forEach(subject ->
-                        events.emit(Event.info("certificate_trouble_ended").reason(subject + ": the problem is over")));
+                        events.emit(Event.info("certificate_trouble_ended").reason(subject + ": the certificate problem is resolved")));
     }
 
     public List<CertificateFault> present() {

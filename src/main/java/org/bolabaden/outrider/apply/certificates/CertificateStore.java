@@ -79,7 +79,7 @@ final class CertificateStore {
 
     private void unreadable(Path file, String why) {
         events.emit(Event.warn("state_unreadable")
-                .reason(file + ": " + why + "; the certificate is taken from a proxy's file or from a peer"));
+                .reason(file + ": " + why + "; Outrider restores the certificate from a proxy's file or from a peer"));
     }
 
     /** Returns all certificates, sorted by their names. */

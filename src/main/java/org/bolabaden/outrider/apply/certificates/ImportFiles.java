@@ -76,7 +76,7 @@ record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) 
         if (list(directory).stream()
                 .anyMatch(file -> Files.isDirectory(file)
                         || (ImportFormats.isExpected(file) && !file.toString().endsWith(".key")))) {
-            unreadable.put(directory, "it lies more than " + DEEPEST + " directories deep; move it up");
+            unreadable.put(directory, "it is nested more than " + DEEPEST + " directories deep; move it up");
         }
     }
 
@@ -96,7 +96,7 @@ record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) 
             }
         } catch (IOException failed) {
             if (ImportFormats.isExpected(file)) {
-                unreadable.put(file, FileErrors.words(failed) + ", or for the file that it links to");
+                unreadable.put(file, FileErrors.words(failed) + " (if this is a symbolic link, check its target)");
             }
         }
     }

@@ -78,7 +78,7 @@ final class ImportFormats {
                 && pem.keys().isEmpty()) {
             throw new UnusableCertificateException(
                     text.contains("CERTIFICATE REQUEST-----")
-                            ? "it holds a signing request; expected the certificate that the vendor sends in answer to it"
+                            ? "it holds a signing request; replace it with the certificate that your CA issued"
                             : "it holds no certificate; expected a line -----BEGIN CERTIFICATE-----");
         }
         return Optional.of(pem);

@@ -42,7 +42,7 @@ final class PemText {
                 block.substring(BEGIN.length()).lines().findFirst().orElse("").strip();
         int end = block.indexOf("-----END " + kind);
         if (end < 0 || !kind.endsWith("-----")) {
-            throw new UnusableCertificateException("it ends in the middle of a PEM block; write it again");
+            throw new UnusableCertificateException("it ends in the middle of a PEM block; copy the complete file again");
         }
         if (kind.matches("((TRUSTED |X509 )?CERTIFICATE|PKCS7|PKCS #7 SIGNED DATA|CMS)-----")) {
             certificates.addAll(decode(block.substring(block.indexOf(kind) + kind.length(), end)));
@@ -73,7 +73,7 @@ final class PemText {
         try {
             return certificatesOf(Base64.getMimeDecoder().decode(base64));
         } catch (CertificateException | IllegalArgumentException broken) {
-            throw new UnusableCertificateException("a certificate in it is damaged; write it again");
+            throw new UnusableCertificateException("a certificate in it is damaged; copy the file again");
         }
     }
 

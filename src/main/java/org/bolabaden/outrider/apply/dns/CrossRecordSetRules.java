@@ -44,8 +44,10 @@ record CrossRecordSetRules(DesiredRecords wanted, List<ZoneRecord> records) {
                 key,
                 Standing.REFUSED,
                 "the name resolves to " + unmarked()
-                        + ", which no node has marked as its own, so it is left alone; take the name out of"
-                        + " dns.names, or to move it to the fleet, delete its records or give one this node's address and set"
+                        + ", which no node has marked as its own, so Outrider does not change"
+                                + " the name's records. Either take the name out of"
+                        + " dns.names, or move it to the fleet: delete its records, or point one at"
+                                + " this node's address and set"
                         + " dns.adopt: true");
     }
 

@@ -115,7 +115,7 @@ public final class ZonePlanner {
                     Standing.REFUSED,
                     "there is a record with this node's address "
                             + wish.address().getHostAddress()
-                            + " that no node has marked as its own; dns.adopt: true takes it over");
+                            + " that no node has marked as its own; set dns.adopt: true to let this node manage it");
         }
         Change adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
         int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;

@@ -41,7 +41,7 @@ public final class HaproxyMetrics implements ApplierListener {
         String commands = "Commands sent to HAProxy's runtime socket, by result.";
         accepted = counter(registry, "outrider.haproxy.commands", commands, "result", "success");
         refused = counter(registry, "outrider.haproxy.commands", commands, "result", "failure");
-        String reloads = "Reloads of HAProxy, by result; a success is proven on the new worker.";
+        String reloads = "Reloads of HAProxy, by result; success means that the new worker was verified.";
         reloaded = counter(registry, "outrider.haproxy.reloads", reloads, "result", "success");
         notReloaded = counter(registry, "outrider.haproxy.reloads", reloads, "result", "failure");
         drift = counter(

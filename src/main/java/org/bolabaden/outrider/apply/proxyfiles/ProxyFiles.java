@@ -249,7 +249,8 @@ public final class ProxyFiles implements Stage, CauseSource, RouterWriter {
                 .map(why -> Cause.ofConfiguration(
                         CauseKind.ROUTERS,
                         "",
-                        "Outrider's routers for hop tests, challenges and TLS passthrough are not kept up to date",
+                        "Outrider cannot update its Traefik routers for node-to-node checks, ACME"
+                                + " challenges and TLS passthrough",
                         why,
                         "Let Outrider write into Traefik's directory.",
                         now))

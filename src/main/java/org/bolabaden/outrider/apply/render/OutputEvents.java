@@ -84,7 +84,8 @@ final class OutputEvents {
                 "the reload command of " + output.getFileName() + " fails, and Traefik needs none",
                 "",
                 output + ": is written, but " + failure,
-                "Traefik watches its files by itself: delete 'reload' from this template in watcher.yaml. Only with"
+                "Traefik watches its files by itself: delete 'reload' from this template in watcher.yaml."
+                        + " If Traefik has"
                         + " providers.file.watch: false, fix the command instead.",
                 now,
                 Cause.About.CONFIGURATION,

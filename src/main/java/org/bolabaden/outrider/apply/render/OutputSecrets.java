@@ -39,7 +39,7 @@ final class OutputSecrets {
         return kinds.isEmpty()
                 ? Optional.empty()
                 : Optional.of(output + ": has " + String.join(" and ", kinds)
-                        + ", and everybody on this machine can read it; expected " + directory
+                        + ", and everybody on this machine can read it; change " + directory
                         + " to have the proxy's group and mode 750");
     }
 
@@ -57,7 +57,7 @@ final class OutputSecrets {
                                 text,
                                 sites.stream().flatMap(site -> site.headers().stream())),
                         found(
-                                "the key of the PROXY hop",
+                                "the secret for forwarding between nodes",
                                 text,
                                 Stream.concat(
                                         OF_HOP.stream(), Stream.of(model.hop().key()))),

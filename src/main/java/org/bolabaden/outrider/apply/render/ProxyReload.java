@@ -102,7 +102,7 @@ record ProxyReload(
                 case Reload.Outcome.Live live -> live(output, Optional.of(live.took()));
                 case Reload.Outcome.Idle idle
                 when idle.runs() && !output.rendered().liveIn(output.after()) ->
-                    pending(output, "is written, but the proxy has not loaded it: " + idle.reason() + "; reload it");
+                    pending(output, "is written, but the proxy has not loaded it: " + idle.reason() + "; reload the proxy");
                 case Reload.Outcome.Idle idle -> live(output, Optional.empty());
                 case Reload.Outcome.Failed failed
                 when output.rendered().proxy() == ProxyKind.TRAEFIK -> watched(output, failed.reason());
@@ -198,7 +198,7 @@ record ProxyReload(
         int more = missing.size() - MAX_NAMED;
         String names = String.join(", ", missing.stream().limit(MAX_NAMED).toList())
                 + (more > 0 ? " and " + more + " more" : "");
-        String whole = path + ": is written, but HAProxy does not run this file: it has no " + names
+        String whole = path + ": is written, but HAProxy does not run this file: the running configuration has no " + names
                 + "; start it with -f " + path;
         reports.finish(OutputResult.notRun(output.template(), whole, result(output)), clock.instant());
     }
@@ -220,7 +220,7 @@ record ProxyReload(
         String undone;
         try {
             writing.undo(output);
-            undone = "the old file is back";
+            undone = "the previous file was restored";
         } catch (IOException fault) {
             undone = "the old file could not be put back (" + ErrorText.words(fault) + ")";
         }

@@ -118,9 +118,9 @@ class OutputSecretsTest {
         node.apply();
 
         assertThat(node.reason("secret_exposed"))
-                .contains("the key of the PROXY hop")
+                .contains("the secret for forwarding between nodes")
                 .doesNotContain(hop.key());
         node.model = plain;
-        assertThat(node.preview().getFirst().exposure(plain)).get().asString().contains("the key of the PROXY hop");
+        assertThat(node.preview().getFirst().exposure(plain)).get().asString().contains("the secret for forwarding between nodes");
     }
 }

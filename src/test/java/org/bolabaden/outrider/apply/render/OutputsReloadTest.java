@@ -92,7 +92,7 @@ class OutputsReloadTest {
         assertThat(b.output()).hasContent("# b\nbackend redis\n weight 100");
         String reason = node.reason("reload_failed");
         assertThat(reason)
-                .startsWith(a.output() + ": was not applied: cannot bind :80; the old file is back")
+                .startsWith(a.output() + ": was not applied: cannot bind :80; the previous file was restored")
                 .doesNotContain("refused it");
         assertThat(Path.of(reason.substring(reason.lastIndexOf(' ') + 1)))
                 .content()
@@ -213,7 +213,7 @@ class OutputsReloadTest {
 
         OutputStatus status = node.apply();
         assertThat(status.state()).isEqualTo(State.PENDING);
-        assertThat(status.reason().orElseThrow()).contains("no master_socket is configured", "reload it");
+        assertThat(status.reason().orElseThrow()).contains("no master_socket is configured", "reload the proxy");
         node.model = TestModels.model(50, "redis", "mail");
         assertThat(node.apply().state()).isEqualTo(State.PENDING);
 
@@ -253,7 +253,8 @@ class OutputsReloadTest {
         assertThat(status.state()).isEqualTo(State.PENDING);
         assertThat(status.reason().orElseThrow())
                 .isEqualTo(template.output()
-                        + ": is written, but HAProxy does not run this file: it has no frontend fe:redis, backend redis,"
+                        + ": is written, but HAProxy does not run this file:"
+                                + " the running configuration has no frontend fe:redis, backend redis,"
                         + " backend 3, backend 4, backend 5 and 1 more; start it with -f " + template.output());
         node.later(Duration.ofMinutes(10));
         node.model = TestModels.model(50, "redis");

@@ -117,7 +117,8 @@ final class ChallengeRoute implements AutoCloseable {
                 writer.remove(routed, RouterFile.ORDERS);
             }
         } catch (IOException failed) {
-            report("the Traefik routers for ACME challenges stay until Outrider runs again: " + failed.getMessage());
+            report("the Traefik routers for ACME challenges could not be removed, and stay until"
+                    + " Outrider runs again: " + failed.getMessage());
         }
         listener.close();
     }

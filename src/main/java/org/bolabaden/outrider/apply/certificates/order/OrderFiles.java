@@ -41,7 +41,7 @@ final class OrderFiles {
         this.texts = directory.resolve("texts.json");
         this.events = events;
         this.disk = new StateWriter(
-                events, "after a restart, this node would not know its account and its failed certificate requests");
+                events, "after a restart, this node would forget its ACME account and its failed certificate requests");
     }
 
     /**
@@ -77,7 +77,7 @@ final class OrderFiles {
                     .orElse(empty);
         } catch (IOException damaged) {
             events.emit(Event.warn("state_unreadable")
-                    .reason(orders + " is damaged; earlier certificate requests are known once the peers answer"));
+                    .reason(orders + " is damaged; this node recovers the history of certificate requests from its peers"));
             return empty;
         }
     }

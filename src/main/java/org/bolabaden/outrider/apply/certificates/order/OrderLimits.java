@@ -126,7 +126,7 @@ final class OrderLimits {
                 forced ? Instant.EPOCH : held.map(RenewalTime::lastCall).orElse(sparing);
         return new EarliestOrderTime(
                 TimeComparisons.greatest(bucket(history.counted(), PER_SET), TimeComparisons.least(sparing, urgent)),
-                "these names have had as many certificates as the CA allows for now");
+                "waiting, to stay within the CA's rate limit for certificates with these names");
     }
 
     /**

@@ -43,12 +43,12 @@ final class OrderQueue {
      * limits and for the nodes that go first.
      */
     EarliestOrderTime turn(Instant noticed) {
-        EarliestOrderTime from = new EarliestOrderTime(noticed, "it is due")
-                .orLater(new EarliestOrderTime(own.historyOf(names).lastIssued().orElse(noticed), "it is due"))
+        EarliestOrderTime from = new EarliestOrderTime(noticed, "a certificate request is due")
+                .orLater(new EarliestOrderTime(own.historyOf(names).lastIssued().orElse(noticed), "a certificate request is due"))
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE));
         if (input.peerHasBetter(names, now)) {
             from = new EarliestOrderTime(
-                    from.at().plus(OrderClaim.PATIENCE), "a peer has it, and this node fetches it");
+                    from.at().plus(OrderClaim.PATIENCE), "this node is fetching the certificate from a peer");
         }
         List<OrderReport> ahead = ahead();
         EarliestOrderTime mine = new EarliestOrderTime(

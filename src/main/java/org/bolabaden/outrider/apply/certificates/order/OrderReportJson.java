@@ -193,7 +193,7 @@ record OrderReportJson(
     /** Returns the report, and throws an {@link IllegalArgumentException} if its thumbprint or a name is invalid. */
     OrderReport toReport() {
         if (!THUMBPRINT.matcher(thumbprint).matches()) {
-            throw new IllegalArgumentException("it has no thumbprint of an account");
+            throw new IllegalArgumentException("it has no valid ACME account thumbprint");
         }
         return new OrderReport(
                 new NodeName(node),

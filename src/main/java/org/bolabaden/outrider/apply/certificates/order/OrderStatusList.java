@@ -50,7 +50,8 @@ record OrderStatusList(OrderReport own, OrderInput input, Instant now) {
         }
         Optional<Failure> failure = lastFailure(names);
         if (failure.isPresent() && isSuperfluous(set)) {
-            String state = "no name needs this wildcard, since each has another certificate; its last request failed: "
+            String state = "no action is needed: this wildcard is optional, and each host name has another"
+                    + " certificate. Outrider keeps trying to get it; its last request failed: "
                     + failure.get().reason();
             return new Order(names, state, Optional.of(turn.get().at()), Optional.empty(), true);
         }
@@ -91,7 +92,7 @@ record OrderStatusList(OrderReport own, OrderInput input, Instant now) {
 
         EarliestOrderTime limit = OrderLimits.earliest(names, own, input.heldFor(names), OrderLimits.Occasion.DUE);
         return peer.activity(names, now)
-                .orElse(peer.node() + " requests it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
+                .orElse(peer.node() + " will request it" + (limit.at().isAfter(now) ? ", but " + limit.state() : ""));
     }
 
     private Optional<Failure> lastFailure(CertificateDomains names) {

@@ -87,7 +87,7 @@ final class CloudflareResponseParser {
             return "; delete that record, or take the name out of dns.names";
         }
         return codes.stream().anyMatch(NO_TOKEN::contains) || status == 401 || status == 403
-                ? "; expected a token with the permission DNS Edit of this zone"
+                ? "; expected a token with the permission DNS Edit for this zone"
                 : "";
     }
 

@@ -89,7 +89,7 @@ final class CloudflareZone implements Zone {
             }
         }
         throw ZoneException.because(
-                "Cloudflare: there are more than " + MAX_PAGES + " pages of records, expected fewer");
+                "Cloudflare: there are more than " + MAX_PAGES + " pages of records, too many for Outrider to read");
     }
 
     @Override
@@ -128,7 +128,8 @@ final class CloudflareZone implements Zone {
                     records + "/" + encoded(made.path("id").asText()),
                     "");
             throw ZoneException.because("Cloudflare: the zone created " + name + " instead of "
-                    + record.key().name() + " (removed again), expected the zone that has this name; see "
+                    + record.key().name() + ", so the zone ID seems to be that of another domain."
+                            + " Outrider has removed the record; check "
                     + ProviderCredentials.ZONE);
         }
     }
@@ -178,8 +179,8 @@ final class CloudflareZone implements Zone {
             }
         }
         throw ZoneException.because(
-                "Cloudflare: the token sees no zone " + String.join(" or ", candidates) + ", expected "
-                        + ProviderCredentials.ZONE + ", or a token with the permissions Zone Read and DNS Edit of it");
+                "Cloudflare: the token sees no zone " + String.join(" or ", candidates) + "; set "
+                        + ProviderCredentials.ZONE + ", or use a token with the permissions Zone Read and DNS Edit for that zone");
     }
 
     /** Returns the possible names of the zone that contains this name, the longest first. */

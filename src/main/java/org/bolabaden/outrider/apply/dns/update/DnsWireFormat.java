@@ -68,7 +68,7 @@ final class DnsWireFormat {
             if ((length & POINTER) == POINTER) {
                 int target = ((length & ~POINTER) << 8) | (at.get() & 0xff);
                 if (target >= before) {
-                    throw new IOException("a name in the answer points forwards");
+                    throw new IOException("the DNS response is malformed: a compression pointer points forwards");
                 }
                 before = target;
                 at = in.duplicate().position(target);

@@ -28,12 +28,12 @@ record NameServerClient(Endpoint endpoint) {
             1, "FORMERR: it does not understand the message",
             2, "SERVFAIL: the server failed, its log says why",
             3, "NXDOMAIN",
-            4, "NOTIMP: it takes no updates",
-            5, "REFUSED: it is not allowed, expected allow-update or an update-policy for the key",
+            4, "NOTIMP: the server does not support dynamic updates",
+            5, "REFUSED: the server denies the request; add allow-update or an update-policy for the key",
             6, "YXDOMAIN",
             7, "YXRRSET",
             8, "NXRRSET",
-            9, "NOTAUTH: the server is not the primary of the zone, or does not take the key",
+            9, "NOTAUTH: the server is not the primary of the zone, or rejects the TSIG key",
             10, "NOTZONE: a name is not in the zone");
 
     /** Returns the name of a response code, with an explanation if there is one. */

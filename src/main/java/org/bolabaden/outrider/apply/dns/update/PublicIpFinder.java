@@ -37,7 +37,7 @@ record PublicIpFinder(VertxHttpClient web) {
         Function<RecordType, DesiredRecord> of =
                 switch (source) {
                     case AddressSource.Static written ->
-                        type -> known(first(written.addresses(), type), "dns.address has no address for " + type);
+                        type -> known(first(written.addresses(), type), "dns.address has no address for record type " + type);
                     case AddressSource.OfInterface one -> ofInterface(one);
                     case AddressSource.Echo echo -> ofEcho(echo);
                 };
@@ -58,7 +58,7 @@ record PublicIpFinder(VertxHttpClient web) {
     }
 
     private static Function<RecordType, DesiredRecord> ofInterface(AddressSource.OfInterface source) {
-        String expected = ", expected the one with the address for ";
+        String expected = "; in dns.address, name the interface with the address for record type ";
         try {
             NetworkInterface one = NetworkInterface.getByName(source.name());
             if (one == null) {
@@ -68,7 +68,7 @@ record PublicIpFinder(VertxHttpClient web) {
                     .filter(address -> !address.isLinkLocalAddress() && !address.isMulticastAddress())
                     .filter(address -> source.privateToo() || PublicAddress.isPublic(address))
                     .toList();
-            String missing = source.name() + " has no " + (source.privateToo() ? "" : "public ") + "address for ";
+            String missing = source.name() + " has no " + (source.privateToo() ? "" : "public ") + "address for record type ";
             return type -> known(first(all, type), missing + type);
         } catch (SocketException unreadable) {
             return type -> new DesiredRecord.Unknown(source.name() + ": " + unreadable.getMessage() + expected + type);
@@ -89,7 +89,7 @@ record PublicIpFinder(VertxHttpClient web) {
         }
         return type -> known(
                 PublicIpVote.of(answers, type, source.agree()),
-                "fewer than " + source.agree() + " IP echo services agree on an address for " + type + ": "
+                "fewer than " + source.agree() + " IP echo services agree on an address for record type " + type + ": "
                         + String.join(", ", said));
     }
 

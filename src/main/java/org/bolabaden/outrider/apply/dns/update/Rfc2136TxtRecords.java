@@ -68,7 +68,7 @@ final class Rfc2136TxtRecords implements TxtRecords {
                     List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
                     List.of(WireRecord.text(text.name(), text.value(), TTL)))) {
                 throw new IOException(text.name()
-                        + " is a CNAME, expected none; the ACME client lego can follow CNAMEs"
+                        + " is a CNAME, which Outrider does not follow; delete it, or use the ACME client lego"
                         + " (docs/certificates.md#wildcards-at-any-dns-provider)");
             }
         } catch (IOException failed) {

@@ -44,7 +44,7 @@ record WildcardAliases(DynamicUpdateClient zone) {
                                 mark(name, text)));
             } catch (IOException failed) {
                 throw new IOException(
-                        "it would hide " + name
+                        "the TXT record would hide " + name
                                 + " from the zone's wildcard, and a CNAME that prevents this cannot be added: "
                                 + failed.getMessage(),
                         failed);

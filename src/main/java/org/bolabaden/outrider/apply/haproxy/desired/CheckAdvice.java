@@ -49,7 +49,7 @@ public final class CheckAdvice {
                     .anyMatch(ServerState::serving);
             if (!down.isEmpty() && otherServes) {
                 lines.add(service.name() + ": HAProxy's own check marks " + names(down)
-                        + " down, which Outrider's check may miss. So that Outrider runs the same health check, write"
+                        + " down, which Outrider's check may miss. To give Outrider the same health check, write"
                         + " into services.yaml: " + remedy(service, down.getFirst()));
             }
         }
@@ -67,7 +67,7 @@ public final class CheckAdvice {
                         && !ServerMapping.isOurs(server.ref().server())
                         && !asksTheSame(ours, server)
                         && service.primary().isEmpty()
-                ? Optional.of("so that Outrider runs the same health check, write into services.yaml: "
+                ? Optional.of("to give Outrider the same health check, write into services.yaml: "
                         + remedy(service, server))
                 : Optional.empty();
     }

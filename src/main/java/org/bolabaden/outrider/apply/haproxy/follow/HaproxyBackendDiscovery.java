@@ -106,7 +106,8 @@ public final class HaproxyBackendDiscovery implements CauseSource {
                     "haproxy.cfg",
                     Condition.WELL,
                     "haproxy.cfg has changed since HAProxy loaded it",
-                    "Outrider copies no health check from it, and uses HAProxy's results.",
+                    "Until HAProxy is reloaded, Outrider copies no health check from the file,"
+                            + " and relies on HAProxy's check results.",
                     "Reload HAProxy when the file is ready.",
                     "",
                     now,

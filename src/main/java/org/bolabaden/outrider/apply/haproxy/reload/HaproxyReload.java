@@ -118,7 +118,7 @@ public final class HaproxyReload implements Reload {
         }
         if (master.isEmpty()) {
             return new Outcome.Idle(
-                    "no way to reload is configured: give haproxy.master_socket, or templates[].reload",
+                    "no way to reload is configured: set haproxy.master_socket, or templates[].reload",
                     runtime.isPresent());
         }
         throw new ReloadFailedException("HAProxy's master does not answer at " + master.orElseThrow()

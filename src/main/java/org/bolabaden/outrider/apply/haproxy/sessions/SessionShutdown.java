@@ -225,7 +225,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
                 events.emit(Event.info("sessions_cut")
                         .service(done.service())
                         .backend(done.endpoint())
-                        .reason(done.inCurrent() + " in the current worker, " + old.words(done.inOld()))
+                        .reason(done.inCurrent() + " closed in HAProxy's current worker, " + old.words(done.inOld()))
                         .took(done.took()));
                 listener.noted(
                         done.service(),
@@ -240,7 +240,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
                         .backend(late.endpoint())
                         .reason(
                                 late.whole()
-                                        ? late.left() + " are left, despite repeated 'shutdown sessions' commands"
+                                        ? late.left() + " sessions are still open, despite repeated 'shutdown sessions' commands"
                                         : "not every worker of HAProxy answers, so some sessions may be left")
                         .took(late.since()));
         }

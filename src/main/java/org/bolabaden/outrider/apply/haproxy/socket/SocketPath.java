@@ -63,7 +63,8 @@ public record SocketPath(SocketKind kind, Path path) {
                 why,
                 "Check that HAProxy runs, that " + kind.key()
                         + " in watcher.yaml" + (kind == SocketKind.RUNTIME ? " (or --haproxy)" : "")
-                        + " is right, and that Outrider sees the same directory. If so, HAProxy lacks the socket. "
+                        + " is right, and that Outrider sees the same directory."
+                                + " If all that is right, the socket is not configured in HAProxy. "
                         + kind.instruction(path.toString(), "mode 660", true));
     }
 

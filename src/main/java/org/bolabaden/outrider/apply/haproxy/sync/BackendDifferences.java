@@ -158,7 +158,7 @@ public final class BackendDifferences {
                 compared.lostAtAKill().contains(new Command.SetState(now.ref(), Admin.READY)),
                 () -> now.ref() + " is not the primary, and would stay drained if Outrider were killed. It needs "
                         + line(now, "check inter 1s rise 2") + ".",
-                "Give each server such a check of its own, without 'track', and keep its other options.");
+                "In haproxy.cfg, give each server its own 'check', without 'track', and keep its other options.");
     }
 
     private Optional<Difference> lastingWeight(ServerState now) {
@@ -181,7 +181,7 @@ public final class BackendDifferences {
         return members.getOrDefault(backend, List.of()).stream()
                 .filter(server -> !listed.contains(server.ref()) && !server.inMaintenance())
                 .map(server -> new Difference(
-                        server.ref() + " (" + place(server) + ") is not in services.yaml, and can get clients"
+                        server.ref() + " (" + place(server) + ") is not in services.yaml, but can receive traffic"
                                 + (compared.actual().backup(server.ref()) ? " as a backup." : "."),
                         "List a server in services.yaml if Outrider is to check and drain it."))
                 .toList();
@@ -197,7 +197,7 @@ public final class BackendDifferences {
                 differs,
                 () -> now.ref() + " sends clients to " + place(now) + ", but Outrider checks "
                         + server.backend().endpoint() + ".",
-                "Write the same address and port into both files.");
+                "Write the same address and port into haproxy.cfg and services.yaml.");
     }
 
     private static Optional<Difference> otherWeight(Pool pool, Server server, ServerState now) {

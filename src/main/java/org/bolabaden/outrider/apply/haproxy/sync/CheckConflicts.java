@@ -122,7 +122,7 @@ final class CheckConflicts {
                 .service(service.name())
                 .change("up", "down")
                 .reason("HAProxy's own check holds " + CheckAdvice.names(down)
-                        + " down while Outrider's passes: it is stricter, and takes precedence."
+                        + " down while Outrider's passes: HAProxy's check is stricter, and takes precedence."
                         + (planned.exclusive()
                                 ? ""
                                 : " Give Outrider the same health check, in services.yaml: "

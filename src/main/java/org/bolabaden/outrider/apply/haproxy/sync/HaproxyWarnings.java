@@ -52,7 +52,7 @@ final class HaproxyWarnings {
                 events.emit(Event.warn("haproxy_backend_missing")
                         .service(name)
                         .reason("HAProxy has no backend for the tcp service " + name
-                                + "; a backend of that name, or be_" + name + ", would be managed"));
+                                + "; add a backend of that name, or be_" + name + ", to haproxy.cfg"));
             }
         }
     }
@@ -61,7 +61,7 @@ final class HaproxyWarnings {
         Map<ServerRef, DesiredState.Server> servers = desired.byRef();
         drifted.stream().limit(NAMED_DRIFTS).forEach(command -> {
             ServerRef server = command.server();
-            Event event = Event.warn("haproxy_drift").reason(server + " was changed outside Outrider");
+            Event event = Event.warn("haproxy_drift").reason(server + " was changed outside Outrider; reverting the change");
             events.emit(server.in(
                     changed(event, command, actual.server(server)),
                     Optional.ofNullable(servers.get(server)).map(DesiredState.Server::backend)));

@@ -81,7 +81,7 @@ public record ManagedServices(Map<String, String> backends, List<Service> unstee
                         name.value(),
                         name + " is not managed in HAProxy",
                         "No backend of HAProxy has its name, and its addresses do not match exactly one backend."
-                                + " Outrider's checks, weights and drains do nothing for its clients.",
+                                + " Outrider's checks, weights and drains have no effect on its traffic.",
                         remedy(name),
                         now));
     }

@@ -91,7 +91,8 @@ public final class RemovedServers {
             report(
                     server,
                     Event.info("backend_draining")
-                            .reason("it is no longer listed, and is removed when its sessions have ended, after "
+                            .reason("the backend has left the service, and is removed from HAProxy when"
+                                    + " its sessions have ended, after "
                                     + limit + " at the latest; open sessions: " + sessions));
         }
     }

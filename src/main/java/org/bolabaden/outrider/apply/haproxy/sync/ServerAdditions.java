@@ -187,7 +187,7 @@ final class ServerAdditions {
                 .reason("not added to HAProxy at run time, since its connection options are uncertain: "
                         + unknown.why() + "; write '"
                         + add.reached(unknown.options(), add.initial()).configured() + "' into backend "
-                        + add.server().backend() + " in haproxy.cfg, corrected where need be, and reload HAProxy");
+                        + add.server().backend() + " in haproxy.cfg, check its options, and reload HAProxy");
         events.emit(add.server().in(event, backend.map(Backend::id)));
     }
 

@@ -183,7 +183,7 @@ record ServersInRotation(
         if (state.checkedDown()
                 && !state.agentConfigured()
                 && row.filter(HaproxyCheckInference::passed).isPresent()) {
-            return out("down", ref + " passes HAProxy's health check again, and returns after its 'rise'");
+            return out("down", ref + " passes HAProxy's health check again, and returns after 'rise' passes in a row");
         }
         String check = row.map(ProxyStats::checkSaid)
                 .filter(said -> !said.isEmpty())

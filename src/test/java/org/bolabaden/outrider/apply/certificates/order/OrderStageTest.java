@@ -473,7 +473,7 @@ class OrderStageTest {
                 .allMatch(order -> order.failure().isEmpty())
                 .filteredOn(CertificateOrderer.Order::skipped)
                 .singleElement()
-                .satisfies(order -> assertThat(order.state()).contains("no name needs this wildcard", "is a CNAME"));
+                .satisfies(order -> assertThat(order.state()).contains("this wildcard is optional", "is a CNAME"));
     }
 
     @Test

@@ -162,6 +162,6 @@ class RetriesTest {
 
         assertThat(shownBy(other).reason()).isEqualTo("the validation failed");
         assertThat(OrderStatusList.of(other.book, fleet.now).getFirst().state())
-                .startsWith("node2 requests it, but the fleet waits");
+                .startsWith("node2 will request it, but the fleet is backing off");
     }
 }

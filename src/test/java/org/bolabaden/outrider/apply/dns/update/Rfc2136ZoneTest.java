@@ -150,8 +150,8 @@ class Rfc2136ZoneTest {
         assertThat(refused)
                 .hasMessageContaining(
                         program == NamedServer.Program.KNOT
-                                ? "does not take the key"
-                                : "REFUSED: it is not allowed, expected allow-update");
+                                ? "rejects the TSIG key"
+                                : "REFUSED: the server denies the request; add allow-update");
     }
 
     @Test
@@ -169,10 +169,10 @@ class Rfc2136ZoneTest {
         // PowerDNS does not say which.
         boolean vague = program == NamedServer.Program.POWERDNS;
         assertThat(badSecret)
-                .hasMessageContaining(vague ? "does not take the key" : "BADSIG")
+                .hasMessageContaining(vague ? "rejects the TSIG key" : "BADSIG")
                 .hasMessageNotContaining("c2Vjcm");
         assertThat(badName)
-                .hasMessageContaining(vague ? "does not take the key" : "BADKEY")
+                .hasMessageContaining(vague ? "rejects the TSIG key" : "BADKEY")
                 .hasMessageNotContaining("c2Vjcm");
     }
 

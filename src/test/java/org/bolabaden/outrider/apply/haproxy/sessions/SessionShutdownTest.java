@@ -75,7 +75,7 @@ class SessionShutdownTest {
                 .singleElement()
                 .returns("a:1", event -> event.backend().orElseThrow())
                 .returns(
-                        "3 in the current worker, 0 in old workers",
+                        "3 closed in HAProxy's current worker, 0 in old workers",
                         event -> event.reason().orElseThrow())
                 .satisfies(event ->
                         assertThat(event.duration().orElseThrow()).isGreaterThan(SessionShutdownSchedule.SETTLED));

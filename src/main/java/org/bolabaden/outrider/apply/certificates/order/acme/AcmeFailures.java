@@ -96,7 +96,7 @@ public final class AcmeFailures {
 
     private static String remedy(String type) {
         return switch (type) {
-            case "rateLimited" -> "the fleet waits as long as the CA asks";
+            case "rateLimited" -> "Outrider retries by itself when the CA's rate limit allows";
             case "connection" ->
                 "open port 80 on every node that the name resolves to, and take dead nodes" + " out of DNS";
             case "dns" -> "check the name in public DNS";
@@ -107,7 +107,8 @@ public final class AcmeFailures {
             case "invalidContact", "unsupportedContact" -> "correct certificates.email";
             case "externalAccountRequired" -> AccountLogin.CHECK_EXTERNAL;
             case NO_ACCOUNT ->
-                "this node has made a new account already, and makes one a day at most: ask the CA why it closes them";
+                "ask the CA why it closes this node's ACME accounts; the node has already"
+                        + " created a new account, and creates at most one a day";
             default -> TRIED_AGAIN;
         };
     }

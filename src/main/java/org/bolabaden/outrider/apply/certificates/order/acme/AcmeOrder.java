@@ -120,7 +120,7 @@ public final class AcmeOrder {
             if (authorization.getStatus() != Status.VALID) {
                 String name = authorization.getIdentifier().getDomain();
                 if (!names.names().contains(name) && !names.names().contains("*." + name)) {
-                    throw refusal("the CA asks about a name that was not requested");
+                    throw refusal("the CA sent a challenge for a name that was not requested");
                 }
                 Challenge challenge = authorization
                         .<Challenge>findChallenge(answers.type())
@@ -167,7 +167,7 @@ public final class AcmeOrder {
                         .map(found -> AcmeFailures.refused(found, Kind.REFUSED, Duration.ZERO))
                         .orElseGet(() -> refusal("the CA refused and gave no reason"));
             } else if (end.hasPassed()) {
-                String reason = "the CA did not decide within " + LONGEST_STEP.toSeconds() + " s";
+                String reason = "the CA was still processing the request after " + LONGEST_STEP.toSeconds() + " s";
                 throw new OrderException(reached, reason, AcmeFailures.TRIED_AGAIN, Duration.ZERO);
             }
             Thread.sleep(pause);

@@ -80,7 +80,8 @@ public record Http01SelfTestResult(String name, List<InetAddress> addresses, Lis
             return noAnswer(where);
         }
         String remedy = first.redirected()
-                ? "if that is a node, set allowACMEByPass: true at its Traefik's HTTP entry point; else correct the name in DNS"
+                ? "if that address is one of your nodes, set allowACMEByPass: true at its Traefik's HTTP entry point;"
+                        + " else correct the name in DNS"
                 : "point the name in DNS only at nodes that run Outrider with certificates.email";
         return "this node's own test gets " + (first.status() == 200 ? "another page" : first.status()) + " from "
                 + where + (first.redirected() ? ", which redirects to HTTPS: " : ": ") + obstacle.orElse(remedy);
