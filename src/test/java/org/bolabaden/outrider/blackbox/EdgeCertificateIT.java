@@ -62,7 +62,7 @@ class EdgeCertificateIT {
             assertThat(Artefact.runIn(directory, "status").out())
                     .contains("The certificate for " + NAME + " ends in 4 days");
             Artefact.Ended listed = Artefact.runIn(directory, "certificates");
-            assertThat(listed.out()).contains("This node's proxy shows:", NAME + ": valid until");
+            assertThat(listed.out()).contains("This node's proxy presents:", NAME + ": valid until");
             assertThat(listed.exit()).isEqualTo(1);
             assertThat(zone.everEmpty()).isEmpty();
             Promtool.acceptsWithoutAWord(sidecar.get("/metrics", "text/plain").body());

@@ -245,8 +245,8 @@ final class RouterPlanner {
                     service.name().value(),
                     true,
                     "has paths that " + guarding.getFirst().shown()
-                            + " protects, so these paths and the host name that peers use are not" + " served by"
-                            + " Outrider; "
+                            + " protects, so Outrider serves neither these paths nor the service's node-specific"
+                            + " host name, which would bypass that router; "
                             + remedy(guarding.getFirst())));
         }
         return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
@@ -289,8 +289,8 @@ final class RouterPlanner {
     private OfService held(Service service, ForeignRouter guard, boolean byTls) {
         remember(guard);
         String why = byTls
-                ? "it has TLS options, which Traefik would drop for a second router; remove that router to have"
-                        + " Outrider serve it"
+                ? "it has TLS options, which Traefik would drop if Outrider added a second router; remove that"
+                        + " router to have Outrider serve it"
                 : remedy(guard);
         // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
         // that guard.
@@ -299,10 +299,10 @@ final class RouterPlanner {
                 service.name().value(),
                 true,
                 (refused
-                                ? "has protected paths, which are refused, at a host that is reserved for "
+                                ? "refuses all requests for its protected paths, because its host is reserved for "
                                 : "is" + " reserved for ")
                         + guard.shown() + (isGone(guard) ? ", which is gone," : "")
-                        + " so that no client can bypass that router: " + why));
+                        + " so that no client can bypass that router's protection; " + why));
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());
     }
 
@@ -316,7 +316,8 @@ final class RouterPlanner {
 
     private static String remedy(ForeignRouter router) {
         if (router.isGuessed()) {
-            return "Outrider cannot read that file, which may require authentication; set traefik.api in"
+            return "Outrider cannot read the file that defines the router, so it assumes that the router requires"
+                    + " authentication; set traefik.api in"
                     + " watcher.yaml, or give the service in services.yaml middlewares: [] if the site is public";
         }
         if (!router.unknownKeys().isEmpty()) {

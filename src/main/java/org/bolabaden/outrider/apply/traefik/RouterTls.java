@@ -24,7 +24,7 @@ record RouterTls(
         if (own.isEmpty() && !entrances.unknownKeys().isEmpty()) {
             hold(
                     service,
-                    "is not served: its routers would lose " + String.join(", ", entrances.unknownKeys())
+                    "is not served: its routers would lose the setting " + String.join(", ", entrances.unknownKeys())
                             + " of the HTTPS entry point, which Outrider does not know; upgrade Outrider, or remove"
                             + " traefik.https_entrypoint from watcher.yaml so that they inherit the entry point's TLS");
             return new OfService(false, false, false, planned.priority(), List.of(), List.of());

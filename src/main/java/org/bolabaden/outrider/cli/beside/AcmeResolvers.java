@@ -30,7 +30,8 @@ final class AcmeResolvers {
                 .or(() -> names.size() == 1 ? Optional.of(names.getFirst()) : Optional.empty());
         if (chosen.isEmpty() && names.size() > 1) {
             lacks.warnings.add("Traefik has several certificate resolvers (" + String.join(", ", names)
-                    + "): set traefik.cert_resolver in watcher.yaml to the resolver for the other nodes' host names");
+                    + "): set traefik.cert_resolver in watcher.yaml to the one that should get certificates for the"
+                    + " other nodes' sites");
         }
         // Choose no resolver without an HTTPS entry point, or with TLS-ALPN-01: its orders would fail and use up the
         // certificate authority's rate limits.

@@ -31,7 +31,7 @@ record PublicEntryPoints(Optional<EntryPoint> secure, Optional<EntryPoint> plain
         Optional<EntryPoint> plain = behind(HTTP, "web", traefik, all).filter(one -> !secure.equals(Optional.of(one)));
         EntryPoint first = secure.or(() -> plain)
                 .orElseThrow(() -> new UnknownTraefikException(
-                        traefik + " has no entry point that is clearly for clients: expected"
+                        traefik + " has no recognisable public entry point: expected"
                                 + " one at port 443 or 80, or one named websecure or web"));
         int usual = secure.isPresent() ? HTTPS : HTTP;
         return new PublicEntryPoints(secure, plain, reached(first, usual, traefik, address, lacks));

@@ -80,7 +80,8 @@ public record TrustedProxyAddresses(String own, List<String> nodes, Optional<Str
 
     private UnknownTraefikException refused(String why) {
         return new UnknownTraefikException(
-                "--subnet " + subnet.orElseThrow() + " " + why + ": leave the option out to trust single addresses");
+                "--subnet " + subnet.orElseThrow() + " " + why + ": omit --subnet to trust only the nodes' own"
+                        + " addresses");
     }
 
     private static boolean isIn(String address, List<String> ranges) {

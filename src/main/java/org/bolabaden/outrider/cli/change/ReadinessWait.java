@@ -109,7 +109,7 @@ record ReadinessWait(SidecarClient sidecar, RedeployTarget target, ReplacedConta
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (backends.isEmpty()) {
-            return "its container has exited, or lacks its labels; read 'docker compose logs'";
+            return "its container has exited, or lacks its Traefik labels; read 'docker compose logs'";
         }
         return faults.isEmpty() ? "it has not passed two checks yet; give --timeout more time" : faults;
     }

@@ -82,7 +82,7 @@ record RedeployTarget(String name, List<ServiceJson.Service> services, List<Stri
         if (own.isEmpty()) {
             throw new IOException(
                     found.isEmpty()
-                            ? "nothing on this node is called '" + name + "'; it has "
+                            ? "nothing on this node is called '" + name + "'; this node runs "
                                     + names(all.stream()
                                             .filter(Candidate::isHere)
                                             .toList())

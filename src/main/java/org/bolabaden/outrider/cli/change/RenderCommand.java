@@ -35,7 +35,7 @@ public final class RenderCommand extends JsonCommand {
             description = "Also replace files that were edited by hand or not written by Outrider; a copy is kept")
     private boolean overwrite;
 
-    @Option(names = "--allow-shrink", description = "Confirm a change, such as one that removes most services or nodes")
+    @Option(names = "--allow-shrink", description = "Confirm a blocked change, such as removing most services or nodes")
     private boolean allowShrink;
 
     @Option(

@@ -91,7 +91,7 @@ public final class RollbackCommand extends JsonCommand {
                 rows,
                 true,
                 terminal -> saved.forEach(one -> {
-                    String row = (one.current() ? "→ " : "  ") + one + (one.pinned() ? "  rolled back to" : "");
+                    String row = (one.current() ? "→ " : "  ") + one + (one.pinned() ? "  (selected by rollback)" : "");
                     terminal.say(one.current() ? terminal.strong(row) : row);
                 }));
     }

@@ -23,7 +23,7 @@ final class SocketPermissionHint {
         return Stream.of(socket, socket.toAbsolutePath().getParent())
                 .flatMap(file -> group(file).stream())
                 .findFirst()
-                .map(group -> "; root and the group " + group + " need no token (adduser "
+                .map(group -> "; root and the group " + group + " need no token (to join it: adduser "
                         + System.getProperty("user.name", "USER") + " " + group + ")");
     }
 

@@ -122,7 +122,7 @@ public final class Demo {
             // The pause comes first, so that the requests that Ctrl-C has broken are not shown.
             Thread.sleep(ROUND);
             if (!table.equals(last)) {
-                out.printWithTime("who answers:\n" + table);
+                out.printWithTime("which node answers:\n" + table);
             }
             last = table;
         }

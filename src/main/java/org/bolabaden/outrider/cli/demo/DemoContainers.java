@@ -47,7 +47,7 @@ final class DemoContainers {
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             } catch (IOException failed) {
-                processes.say("%s starts no more containers: %s".formatted(node.name(), failed.getMessage()));
+                processes.say("%s cannot start any more containers: %s".formatted(node.name(), failed.getMessage()));
             }
         });
     }

@@ -81,8 +81,8 @@ final class Tour {
         AtomicInteger turn = new AtomicInteger();
         try (LoopingClients clients = new LoopingClients(
                 demo.nodes(), node -> demo.ask(node, names.get(turn.getAndIncrement() % names.size())))) {
-            wait.forValue("steady answers", clients::steadySince);
-            tell("All answer " + took + " after the start. Since then " + clients.failures("requests"));
+            wait.forValue("requests to succeed consistently", clients::steadySince);
+            tell("All nodes answer " + took + " after the start. Since then " + clients.failures("requests"));
         }
         show(event(Instant.EPOCH, demo.fleet().firstEvent()), metric);
     }
@@ -114,7 +114,7 @@ final class Tour {
             tell("Redis on %s gets SIGKILL. The Sentinels wait %d s before they vote ..."
                     .formatted(old.name(), DemoRedis.DOWN_AFTER.toSeconds()));
             long began = kill(old.job(DemoRedis.NAME), clients);
-            long moved = wait.forValue("the writes to move", clients::steadySince);
+            long moved = wait.forValue("the writes to reach the new primary", clients::steadySince);
             tell("%s takes all writes after %s. %s Confirmed writes lost: %d."
                     .formatted(
                             clients.servers(), seconds(began, moved), clients.failures("writes"), redis.lostWrites()));
@@ -127,7 +127,7 @@ final class Tour {
 
     /** Kills the process under running clients, and returns the {@link System#nanoTime} of that. */
     private long kill(String job, LoopingClients clients) throws MissedException {
-        wait.until("answers before the kill", clients::areServed);
+        wait.until("successful requests before killing the process", clients::areServed);
         long began = System.nanoTime();
         demo.processes().kill(job);
         clients.startOver();

@@ -38,7 +38,8 @@ final class PasswordlessSentinelCheck {
                 ? List.of()
                 : List.of("every container can send commands to the Sentinels that have no password: "
                         + String.join(", ", open)
-                        + ". Once all nodes have this release, run this on one of them; it loses no write:"
+                        + ". Once all nodes have this release, set a password by running this on one node (no write"
+                        + " is lost):"
                         + " sudo /var/lib/bolabaden/bundle/helm-free-deploy/protect-sentinels.sh");
     }
 

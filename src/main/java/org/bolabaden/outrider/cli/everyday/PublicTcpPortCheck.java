@@ -19,7 +19,7 @@ final class PublicTcpPortCheck {
         return cause(settings, registry)
                 .map(
                         cause -> "haproxy.tcp_bind: " + cause
-                                + ", so the port of every tcp service is public, also that of a database;"
+                                + ", so the port of every tcp service is public, including any database;"
                                 + " expected only private addresses. To open one port, use the label outrider.tcp.public, or 'public: true' in services.yaml")
                 .stream()
                 .toList();

@@ -41,7 +41,7 @@ public final class RunCommand extends BaseCommand {
 
     @Option(
             names = {"--allow-shrink", "--force"},
-            description = "Start even if more than half of the services or backends are gone")
+            description = "Start even if services.yaml drops over half of the services or backends")
     private boolean force;
 
     @Option(names = "--json", description = "Log JSON lines on a terminal too, as in a pipe or a container")

@@ -17,12 +17,12 @@ record CertificatesText(Terminal terminal, Instant now) {
             terminal.say("This node shares no certificates: watcher.yaml has no 'certificates:' section");
         } else if (all.certificates().isEmpty()) {
             terminal.say(
-                    "The fleet has no certificate yet. With certificates.email it requests one for each host name that it serves;"
-                            + " otherwise fill certificates.import_dir on one node");
+                    "The fleet has no certificate yet. Set certificates.email to have one requested for each host"
+                            + " name, or put your own into certificates.import_dir on one node");
         }
         if (!all.edge().isEmpty()) {
             terminal.say("");
-            terminal.say("This node's proxy shows:");
+            terminal.say("This node's proxy presents:");
             all.edge()
                     .forEach(one ->
                             terminal.say("  " + hosts(one.hosts()) + ": " + validity(one.valid(), one.notAfter())));

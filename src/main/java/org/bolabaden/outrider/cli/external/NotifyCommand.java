@@ -39,7 +39,7 @@ public final class NotifyCommand extends JsonCommand {
                 .toList();
         if (receivers.isEmpty()) {
             throw new IOException((name == null ? "no receiver" : "no receiver '" + name + "'")
-                    + " in notify: of watcher.yaml; receivers: "
+                    + " under 'notify' in watcher.yaml; receivers: "
                     + settings.receivers().stream()
                             .map(NotificationReceiver::name)
                             .toList());

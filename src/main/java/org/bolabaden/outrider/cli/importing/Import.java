@@ -45,7 +45,7 @@ public record Import(String node, RunningRouters traefik) {
     public static String heading(List<SourceFile> sources) {
         return sources.stream().anyMatch(ImportSources::isHaproxy) ? """
                 # This file replaces haproxy.cfg, and omits what its comments list, such as backup servers.
-                # To keep your haproxy.cfg, import nothing. This command follows all its backends and servers:
+                # To keep your haproxy.cfg, import nothing. This command manages its backends and servers as they are:
                 #   outrider run --haproxy SOCKET
                 """ : "";
     }

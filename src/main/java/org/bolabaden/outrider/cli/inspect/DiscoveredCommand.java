@@ -96,12 +96,12 @@ public final class DiscoveredCommand extends JsonCommand {
 
     private static void printPorts(Terminal terminal, List<DiscoveredJson.Port> ports) {
         if (!ports.isEmpty()) {
-            terminal.out().printf("%nTCP ports for all nodes' containers:%n");
+            terminal.out().printf("%nFleet-wide TCP services:%n");
         }
         for (DiscoveredJson.Port port : ports) {
             terminal.out()
                     .printf(
-                            "%s  from %s by %s%s%s%n",
+                            "%s  runs on %s, defined by %s%s%s%n",
                             terminal.strong("%-36s".formatted(port.service())),
                             port.nodes().isEmpty() ? "no node" : String.join(", ", port.nodes()),
                             port.labelled() ? "outrider.tcp" : "services.yaml",
@@ -131,7 +131,7 @@ public final class DiscoveredCommand extends JsonCommand {
             terminal.out()
                     .printf(
                             "%s  %s%n",
-                            name, hop.reason().isEmpty() ? "PROXY, with the client's address" : "by headers");
+                            name, hop.reason().isEmpty() ? "PROXY, with the client's address" : "client's address passed by headers");
             hop.detour().ifPresent(via -> terminal.say("  no direct link: requests are relayed through " + via));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());

@@ -31,7 +31,7 @@ record DiscoveredDifferences(DiscoveredJson.Discovered all) {
                 route -> line(terminal, route.service(), "on " + names(route.nodes())));
         part(
                 terminal,
-                "Different; services.yaml decides:",
+                "In both, but different (services.yaml takes precedence):",
                 written(service -> !service.labelled().isEmpty() && !isSame(service)),
                 service -> line(
                         terminal,

@@ -20,7 +20,7 @@ public final class PeersCommand extends JsonCommand {
         return tell(response, peers.stream().allMatch(PeerJson.Peer::up), terminal -> {
             peers.forEach(peer -> print(terminal, peer));
             if (peers.isEmpty()) {
-                terminal.say("no peers: list nodes: in services.yaml, or peers: in watcher.yaml");
+                terminal.say("no peers: add them under 'nodes' in services.yaml, or under 'peers' in watcher.yaml");
             }
         });
     }

@@ -278,7 +278,7 @@ class TraefikRequirementsTest {
         assertUnknown(complete("").network("container:vpn"), "the network of another container");
         assertUnknown(complete("").label("com.docker.swarm.service.name", "proxy"), "Swarm");
         assertUnknown(with("sh -c traefik"), "through a shell");
-        assertUnknown(with("--api"), "no entry point");
+        assertUnknown(with("--api"), "no recognisable public entry point");
         assertUnknown(with("").file("/traefik.toml", "token = secret"), "/traefik.toml is not valid TOML");
         assertUnknown(with(HTTPS + "--providers.file.directory=/a").volume("rexray", "/x", "/a"), "cannot write");
         assertUnknown(with("--entryPoints.https.address=203.0.113.5:443").network("host"), "only on 203.0.113.5");

@@ -79,7 +79,7 @@ class RedeployTargetTest {
         assertThatThrownBy(() -> find("wiki"))
                 .hasMessageStartingWith("wiki.example.org does not run on this node but on node2: redeploy it there");
         assertThatThrownBy(() -> find("forum"))
-                .hasMessageStartingWith("nothing on this node is called 'forum'; it has shop.example.org, ");
+                .hasMessageStartingWith("nothing on this node is called 'forum'; this node runs shop.example.org, ");
         assertThatThrownBy(() -> RedeployTarget.find(
                         "a",
                         List.of(service("a.example.org", "node1"), service("a.example.net", "node1")),

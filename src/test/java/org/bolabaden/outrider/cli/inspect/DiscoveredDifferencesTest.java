@@ -38,7 +38,7 @@ class DiscoveredDifferencesTest {
                         "  old.example.org  on node1",
                         "Only in container labels (every node serves them):",
                         "  wiki.example.org  on node1",
-                        "Different; services.yaml decides:",
+                        "In both, but different (services.yaml takes precedence):",
                         "  shop.example.org  on node1, node2 in services.yaml, but on node3 in labels");
     }
 

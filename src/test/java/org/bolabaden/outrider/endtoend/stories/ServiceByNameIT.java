@@ -102,8 +102,8 @@ class ServiceByNameIT {
     @Order(2)
     void discoveredAndExplainShowTheLineToCopy() {
         assertThat(other.outrider().run("discovered").text())
-                .containsPattern("db +from alder by outrider.tcp")
-                .containsPattern("cache +from alder by services.yaml")
+                .containsPattern("db +runs on alder, defined by outrider.tcp")
+                .containsPattern("cache +runs on alder, defined by services.yaml")
                 .contains("connect to db:5432", "extra_hosts: [\"db:host-gateway\"]", "connect to cache:6379")
                 .doesNotContain("no node has a route from container labels", "✕");
         assertThat(other.outrider().run("explain", "db").text()).contains("extra_hosts: [\"db:host-gateway\"]");

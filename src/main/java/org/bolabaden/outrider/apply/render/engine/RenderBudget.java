@@ -106,7 +106,7 @@ final class RenderBudget {
         if (made > 2L * limits.bytes()) {
             throw new RenderLimitException(
                     at,
-                    "the strings that the template builds exceed twice " + limits.size()
+                    "the strings that the template builds exceed twice the limit of " + limits.size()
                             + ", expected fewer or shorter ones");
         }
     }

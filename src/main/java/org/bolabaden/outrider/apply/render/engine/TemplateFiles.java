@@ -89,7 +89,8 @@ final class TemplateFiles implements TemplateLocator {
         try {
             if (!file.toRealPath().startsWith(directory.toRealPath())) {
                 throw new TemplateException(
-                        "'" + name + "' cannot be included: " + file + " is a link out of " + directory);
+                        "'" + name + "' cannot be included: " + file + " is a symlink that points outside "
+                                + directory);
             }
         } catch (IOException gone) {
             throw new TemplateException("'" + name + "' cannot be included: " + ErrorText.words(gone));

@@ -37,7 +37,7 @@ final class TemplateTypeNames {
         return switch (simpleName) {
             case "String" -> "text";
             case "Integer", "Long", "Double", "Number" -> "number";
-            case "Boolean" -> "truth value";
+            case "Boolean" -> "boolean";
             case "List", "ListN", "List12" -> "list";
             default -> simpleName.replaceFirst("Model$", "").toLowerCase(Locale.ROOT);
         };

@@ -79,7 +79,7 @@ public record BasicAuthFile(Map<String, String> hashes, List<String> faults) {
             } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#") && faults.size() < MAX_FAULTS) {
                 faults.add("basic_auth: " + file + ":" + (at + 1) + ": is not a user and password hash that "
                         + (proxy == ProxyKind.HAPROXY ? "HAProxy" : "Traefik")
-                        + " can verify, and admits no client; expected a line of htpasswd -B");
+                        + " can verify, so this login does not work; expected a line of htpasswd -B");
             }
         }
         if (hashes.isEmpty() && faults.isEmpty()) {

@@ -28,7 +28,7 @@ public final class RateLimitAdvice {
             apart.add("plain HTTP");
         }
         if (routers.own().stream().filter(router -> !router.plain()).count() > 1) {
-            apart.add("the hosts that match its patterns");
+            apart.add("the service's wildcard hosts");
         }
         if (routers.direct() && !service.directHost().isEmpty() && !routers.countsDirect()) {
             apart.add(service.directHost());
@@ -36,7 +36,7 @@ public final class RateLimitAdvice {
         return apart.isEmpty()
                 ? Stream.empty()
                 : Stream.of("Traefik keeps a separate count for " + String.join(" and for ", apart)
-                        + ", so one client address can exceed the limit; expected a limit that allows for this");
+                        + ", so one client address can exceed the limit; lower the limit if that matters");
     }
 
     private static Stream<String> costs(ServiceModel service) {
@@ -49,7 +49,8 @@ public final class RateLimitAdvice {
         }
         return costs.isEmpty() || service.routers().layers() != null
                 ? Stream.empty()
-                : Stream.of("needs a single router, so that " + String.join(", and ", costs)
+                : Stream.of("needs a single router on older Traefik versions, with the side effect that "
+                        + String.join(", and ", costs)
                         + "; expected Traefik 3.6.2 or later, detected through traefik.api or set as"
                         + " traefik.version in watcher.yaml");
     }

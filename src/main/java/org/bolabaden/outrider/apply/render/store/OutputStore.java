@@ -308,7 +308,7 @@ public final class OutputStore {
         if (!refused) {
             events.emit(Event.warn(event)
                     .reason(file + ": " + ErrorText.words(why)
-                            + "; outputs are written all the same, but no history is kept and edits by others are"
+                            + "; the proxies' files are still written, but no history is kept and manual edits are"
                             + " not noticed after a restart; check state_dir"));
         }
         refused = true;

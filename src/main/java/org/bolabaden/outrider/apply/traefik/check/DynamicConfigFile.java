@@ -24,7 +24,7 @@ public record DynamicConfigFile(Path path, Table root) {
             findings.add(
                     line,
                     "has '{{', which Traefik treats as a Go template, so Outrider cannot check the result;"
-                            + " expected plain YAML (inside double quotes \"\\u007b\\u007b\" stands for it)");
+                            + " expected plain YAML (inside double quotes \"\\u007b\\u007b\" gives literal braces)");
             return Optional.empty();
         }
         return TraefikYamlReader.read(text, findings).map(root -> new DynamicConfigFile(path, root));

@@ -217,7 +217,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
                     .forEach((name, entry) -> others.find(kind, name)
                             .ifPresent(other -> findings.add(
                                     entry.line(),
-                                    kind.noun() + " '" + name + "' is also at "
+                                    kind.noun() + " '" + name + "' is also defined at "
                                             + other.file().path() + ":" + other.line()
                                             + ", and Traefik takes only one of them")));
         }

@@ -19,7 +19,7 @@ record MiddlewareCheck(UndefinedReferenceCheck references, FileFindings findings
     void check(String name, int line, Table middleware) {
         String what = "middleware '" + name + "'";
         if (middleware.entries().size() != 1) {
-            findings.add(line, what + " has " + middleware.entries().size() + " kinds, expected one");
+            findings.add(line, what + " has " + middleware.entries().size() + " middleware types, expected one");
             return;
         }
         middleware

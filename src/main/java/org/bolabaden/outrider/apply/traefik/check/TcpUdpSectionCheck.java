@@ -88,7 +88,8 @@ record TcpUdpSectionCheck(UndefinedReferenceCheck references, FileFindings findi
         if (middleware.entries().size() != 1) {
             findings.add(
                     line,
-                    "tcp middleware '" + name + "' has " + middleware.entries().size() + " kinds, expected one");
+                    "tcp middleware '" + name + "' has " + middleware.entries().size()
+                            + " middleware types, expected one");
         }
     }
 }

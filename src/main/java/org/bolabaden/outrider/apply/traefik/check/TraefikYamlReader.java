@@ -86,7 +86,7 @@ record TraefikYamlReader(FileFindings findings) implements YamlComposer.Builder<
             case Table table -> table.entries().forEach(into::putIfAbsent);
             case Items items -> items.values().forEach(item -> merge(item, into));
             case Scalar scalar -> findings.add(scalar.line(), "'<<' merges a mapping, not " + scalar.shown());
-            case Nothing nothing -> findings.add(nothing.line(), "'<<' merges a mapping, not nothing");
+            case Nothing nothing -> findings.add(nothing.line(), "'<<' has no value, expected a mapping to merge");
         }
     }
 }

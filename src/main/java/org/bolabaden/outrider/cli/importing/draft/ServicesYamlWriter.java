@@ -172,7 +172,7 @@ public final class ServicesYamlWriter {
                     .collect(Collectors.joining(", "));
             leftOut.add(new ImportResult.LeftOut(
                     draft.from(),
-                    name + " is there already"
+                    name + " is already in services.yaml"
                             + (missing.isEmpty()
                                     ? ""
                                     : "; add " + missing + " to its backends if it is the same application")));

@@ -22,7 +22,7 @@ import org.bolabaden.outrider.config.registry.values.HostPattern;
  * @param services makes the services of one port, or of a TLS port and a plain one
  */
 record HttpListeners(String file, Function<List<HaproxyListener>, List<ImportResult>> services) {
-    private static final String SHARED = ", and all http services share the proxy's two ports";
+    private static final String SHARED = ", but Outrider serves all http services on one HTTP and one HTTPS port";
 
     /**
      * Returns the services behind the given listeners. Those behind a port that does not become the edge's are closed.

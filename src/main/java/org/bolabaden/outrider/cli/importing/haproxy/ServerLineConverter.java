@@ -100,7 +100,7 @@ record ServerLineConverter(ServiceDraft draft, boolean http) {
         }
         server.options.values().keySet().stream()
                 .filter(name -> name.matches(NOTICEABLE))
-                .forEach(name -> draft.lacks(name + " of its servers"));
+                .forEach(name -> draft.lacks(name + " (an option on its server lines)"));
     }
 
     private static Optional<String> place(String written) {

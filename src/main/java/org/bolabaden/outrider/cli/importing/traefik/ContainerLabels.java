@@ -89,7 +89,7 @@ final class ContainerLabels {
 
     private String withoutRouter(boolean enabled, List<String> unknown) {
         if (!unknown.isEmpty()) {
-            return "it has no router, and " + String.join(", ", unknown);
+            return "it has no router, and Outrider cannot import " + String.join(", ", unknown);
         }
         return container.unclear().orElse(enabled ? RouterReader.NO_RULE : "it publishes no port and has no host name");
     }

@@ -94,7 +94,8 @@ final class LoadBalancerConverter {
                     kind.equals("mirroring")
                             ? "the mirrors of " + service.name()
                             : kind
-                                    + "; its servers are merged into one pool, in which each node prefers its local servers");
+                                    + " load balancing; its servers are merged into one pool, in which each node"
+                                    + " prefers its local servers");
             Stream.concat(
                             own.at("services").items().stream()
                                     .filter(part -> part.at("weight").node().asInt(1) > 0)

@@ -131,7 +131,8 @@ final class RoutePrecedenceCheck {
                     ours,
                     "wider",
                     () -> ours.draft()
-                            .close("its rule, which does not match all requests such as " + place(host, path)));
+                            .close("its exact rule; the service would get requests that the rule did not match,"
+                                    + " such as " + place(host, path)));
         }
     }
 

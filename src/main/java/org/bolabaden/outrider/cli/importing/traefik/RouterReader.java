@@ -128,7 +128,8 @@ final class RouterReader {
     }
 
     private void entrance(RouterEntryPoint first) {
-        first.limit().ifPresent(limit -> draft.close("the router listens at " + limits() + " only"));
+        first.limit().ifPresent(limit -> draft.close("the restriction that the router listens at " + limits()
+                + " only"));
         if (tcp) {
             draft.notes.add("set 'port' to the port of Traefik's entry point " + String.join(", ", router.entryPoints())
                     + ", and remove that entry point from Traefik so that HAProxy can bind the port");
@@ -137,7 +138,7 @@ final class RouterReader {
         if (first.limit().isEmpty() && !first.tls() && setUp.hasHttps()) {
             // Serving this plain HTTP router by HTTPS could expose it: port 80 may have been for the home network,
             // while port 443 is public or needs a login.
-            draft.close("Traefik served it only over plain HTTP, and Outrider would serve it over HTTPS");
+            draft.close("its restriction to plain HTTP (Outrider would also expose it over HTTPS)");
         }
         if (first.limit().isEmpty()) {
             entrances.stream()

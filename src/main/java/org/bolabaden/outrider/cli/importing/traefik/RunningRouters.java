@@ -72,7 +72,7 @@ public record RunningRouters(TraefikConfig config) {
                                 .ifPresent(server -> unreachable.put(
                                         name,
                                         server.replaceFirst("//[^/]*@", "//")
-                                                + " is a name or address that other nodes do not reach"))));
+                                                + " is a name or address that other nodes cannot reach"))));
         return new TraefikSource(
                 router -> router + " (Traefik)",
                 new TraefikConfig(

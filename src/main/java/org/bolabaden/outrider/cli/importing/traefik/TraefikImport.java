@@ -57,7 +57,7 @@ public final class TraefikImport {
         }
         written.forEach(source -> found.addAll(
                 source.others().stream().map(one -> closed(one, unread)).toList()));
-        unread.forEach(what -> found.add(new LeftOut("not read", what)));
+        unread.forEach(what -> found.add(new LeftOut("could not be imported", what)));
         if (routes.stream().anyMatch(Route::isImported)) {
             found.addAll(settings.unseen(!dynamics.isEmpty() || !running.equals(RunningRouters.NONE)));
         }

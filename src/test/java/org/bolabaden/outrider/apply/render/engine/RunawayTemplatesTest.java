@@ -110,7 +110,7 @@ class RunawayTemplatesTest {
         String held = "{#let text=s.name.substring(0,1).repeat(15000000)}".repeat(100) + "{/let}".repeat(100);
 
         assertThat(fault(RenderLimits.DEFAULT, "{#for s in tcp}" + held + "{/for}"))
-                .hasMessageContaining("exceed twice 16 MiB");
+                .hasMessageContaining("exceed twice the limit of 16 MiB");
     }
 
     @Test

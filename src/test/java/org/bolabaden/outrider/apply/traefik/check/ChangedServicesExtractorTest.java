@@ -143,6 +143,6 @@ class ChangedServicesExtractorTest {
 
         assertThat(problems(check, services("a", "b", "c")))
                 .isNotEmpty()
-                .allMatch(line -> line.contains("'b' is also at"));
+                .allMatch(line -> line.contains("'b' is also defined at"));
     }
 }

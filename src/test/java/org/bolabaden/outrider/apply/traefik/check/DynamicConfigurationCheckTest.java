@@ -85,7 +85,7 @@ class DynamicConfigurationCheckTest {
         Files.writeString(output("mine.yaml"), "http:\n  routers:\n    r: {rule: Host(`b`), service: noop@internal}\n");
 
         assertThat(problems("http:\n  routers:\n    r: {rule: Host(`a`), service: noop@internal}\n"))
-                .containsExactly(output("out.yaml") + ":3: router 'r' is also at " + output("mine.yaml")
+                .containsExactly(output("out.yaml") + ":3: router 'r' is also defined at " + output("mine.yaml")
                         + ":3, and Traefik takes only one of them");
     }
 

@@ -119,7 +119,7 @@ class TraefikImportTest {
         assertThat(imported(plain + "]}"))
                 .contains("also served it over plain HTTP")
                 .doesNotContain(CLOSED);
-        assertThat(imported(plain + ", '--entrypoints.tls.address=:443']}")).contains(CLOSED, "only over plain HTTP");
+        assertThat(imported(plain + ", '--entrypoints.tls.address=:443']}")).contains(CLOSED, "restriction to plain HTTP");
     }
 
     @Test

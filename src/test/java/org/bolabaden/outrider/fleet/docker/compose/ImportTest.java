@@ -170,7 +170,7 @@ class ImportTest {
         assertThat(text)
                 .startsWith("# To be added to services.yaml")
                 .doesNotContain("version:", "http:")
-                .contains("  redis:", "shop.example.org is there already; add \"node1:8080\" to its backends");
+                .contains("  redis:", "shop.example.org is already in services.yaml; add \"node1:8080\" to its backends");
     }
 
     @Test
@@ -230,7 +230,7 @@ class ImportTest {
                         "shop.example.org:",
                         "[\"node1:8080\"]",
                         "[\"https://whoami.node2.example.org\", \"10.8.0.3:8080\"]",
-                        "http://whoami:80 is a name or address that other nodes do not reach");
+                        "http://whoami:80 is a name or address that other nodes cannot reach");
     }
 
     @ParameterizedTest
