@@ -43,7 +43,7 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--downgrade", description = "Allow a downgrade")
         boolean downgrade;
 
-        @Option(names = "--profiles", description = "The profiles to run there, such as edge or redis")
+        @Option(names = "--profiles", description = "The host's Compose profiles, such as edge or redis")
         String profiles = "";
 
         @Option(names = "--container", description = "The Traefik container to use, if the host runs several")
@@ -101,7 +101,7 @@ public abstract class HostCommand extends BaseCommand {
                 description = "The address for that node's first DNS record")
         List<String> publicAddresses = new ArrayList<>();
 
-        @Option(names = "--anyway", description = "Accept unknown keys in Traefik's files, and new problems on a node")
+        @Option(names = "--anyway", description = "Continue despite unknown keys in Traefik's files or new problems on a node")
         boolean anyway;
     }
 
@@ -119,7 +119,7 @@ public abstract class HostCommand extends BaseCommand {
         @Option(names = "--executable", description = "An executable of the new version that was built elsewhere")
         String executable = "";
 
-        @Option(names = "--build", description = "How the new version is built")
+        @Option(names = "--build", description = "The build type: auto, native or jvm")
         String build = "";
 
         @Option(names = "--for", description = "A node's drain expires after this time")

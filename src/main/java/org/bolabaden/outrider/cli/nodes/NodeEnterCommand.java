@@ -44,7 +44,7 @@ final class NodeEnterCommand extends BaseCommand {
                     .map(Map.Entry::getKey)
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "services.yaml names no node; write this node under nodes: in services.yaml first"));
+                            "services.yaml names no node; add this node under nodes: in services.yaml first"));
             edit.change((file, text) -> file.equals(listing) ? lines.amongNodes(text) : text);
         }
         if (redis) {

@@ -48,7 +48,7 @@ final class NodeEraseCommand extends BaseCommand {
                 .forEach((file, text) -> lines.servicesIn(text)
                         .forEach(service -> terminal()
                                 .remark("warning: " + file + ": " + service + " has backends only on " + name
-                                        + "; give it another one, or delete it")));
+                                        + "; add a backend on another node, or delete the service")));
         return MassRemovalGuard.suspect(edit.before(), after).isPresent() ? UNHEALTHY : FINE;
     }
 }

@@ -55,7 +55,7 @@ record SettingsFiles(SortedMap<String, String> texts) {
                                     .map(key -> "has the empty section " + key + ", which Traefik refuses"),
                             RefusedKeys.unknown(tree)
                                     .filter(_ -> !allowUnknownKeys)
-                                    .map(key -> "has the unknown key " + key + "; if Traefik knows it, give --anyway"))
+                                    .map(key -> "has the unknown key " + key + "; if your Traefik supports that key, use --anyway"))
                     .filter(_ -> isDynamic(file))
                     .findFirst();
         } catch (MarkedYamlEngineException invalid) {

@@ -40,7 +40,7 @@ abstract class SettingsFilesCommand extends BaseCommand {
             } catch (YamlEngineException unreadable) {
                 // The parser's message quotes the file, which may hold a secret.
                 throw new IOException("a file has a syntax error: run 'outrider lint' on "
-                        + translation.to().name() + ", and check the lines here that are marked '# this node only'");
+                        + translation.to().name() + ", and check this node's lines that are marked '# this node only'");
             }
             return FINE;
         }

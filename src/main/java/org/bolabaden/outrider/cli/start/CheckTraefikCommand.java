@@ -46,7 +46,7 @@ public final class CheckTraefikCommand extends BaseCommand {
     @Option(
             names = "--subnet",
             paramLabel = "CIDR",
-            description = "A private network that has only nodes in it, to be trusted in place of their addresses")
+            description = "A private subnet of nodes only, which Traefik should trust instead of each node's address")
     private @Nullable String subnet;
 
     @Option(

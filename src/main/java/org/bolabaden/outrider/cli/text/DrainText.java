@@ -34,7 +34,7 @@ public final class DrainText {
             return "still gets new sessions: " + String.join(", ", serving);
         }
         if (drain.sessions().isEmpty()) {
-            return "neither HAProxy nor Traefik tells how many sessions are left";
+            return "neither HAProxy nor Traefik reports how many sessions are left";
         }
         String behind = nodes(drain, peer -> peer.up() && !peer.inForce());
         if (!behind.isEmpty()) {
@@ -45,7 +45,7 @@ public final class DrainText {
             return "still gets new sessions on " + busy;
         }
         if (!unclosed(drain).isEmpty()) {
-            return "may still be open on " + unclosed(drain) + ", whose Outrider does not answer";
+            return "the site may still be open on " + unclosed(drain) + ", whose Outrider does not answer";
         }
         long sessions = sessions(drain);
         String silent = nodes(drain, peer -> !peer.up());

@@ -61,7 +61,7 @@ public final class PrimaryText {
         String line = "    sentinel " + sentinel.address() + (sentinel.up() ? "" : " does not answer")
                 + sentinel.names().map(named -> " names " + named).orElse("")
                 + sentinel.epoch().map(number -> " at epoch " + number).orElse("")
-                + (sentinel.tilt() ? "; in TILT" : "")
+                + (sentinel.tilt() ? "; in TILT mode" : "")
                 + sentinel.reason().map(why -> "; " + why).orElse("");
         return sentinel.up() ? terminal.faint(line) : terminal.bad(line);
     }

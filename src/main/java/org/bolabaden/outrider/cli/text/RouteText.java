@@ -21,7 +21,7 @@ public final class RouteText {
                 + guard(route)
                 + (route.apart().isEmpty()
                         ? ""
-                        : "; " + String.join(", ", route.apart()) + " has another application there");
+                        : "; " + String.join(", ", route.apart()) + " has another application under the same host name");
     }
 
     private static String guard(DiscoveredJson.Route route) {

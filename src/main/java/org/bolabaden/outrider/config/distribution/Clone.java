@@ -110,8 +110,8 @@ final class Clone {
                     "verify-commit",
                     commit);
         } catch (FetchException unsigned) {
-            throw FetchException.refused("has no good ssh signature by one of " + allowedSigners
-                    + "; sign it (git commit -S), or add its signer there");
+            throw FetchException.refused("has no good ssh signature by a signer listed in " + allowedSigners
+                    + "; sign it (git commit -S), or add its signer to that file");
         }
     }
 
@@ -132,7 +132,7 @@ final class Clone {
         if (tree.entries().isEmpty()) {
             throw FetchException.refused("has no file"
                     + wanted.path().map(path -> " in '" + path + "'").orElse("")
-                    + "; is path in distribution.yaml right?");
+                    + "; check 'path' in distribution.yaml");
         }
         return tree;
     }

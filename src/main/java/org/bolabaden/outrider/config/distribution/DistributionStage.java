@@ -259,7 +259,7 @@ public final class DistributionStage implements Stage {
             events.emit(Event.warn("registry_fetch_failed")
                     .reason(failure.reason()
                             + pull.here()
-                                    .map(here -> "; commit " + Pull.shortened(here.commit()) + " stays")
+                                    .map(here -> "; commit " + Pull.shortened(here.commit()) + " stays checked out")
                                     .orElse("")));
         }
         error = Optional.of(failure);
@@ -270,10 +270,11 @@ public final class DistributionStage implements Stage {
         if (!now.equals(conflicts)) {
             events.emit(
                     now.isEmpty()
-                            ? Event.info("registry_conflict_ended").reason("no conflict copy is left")
+                            ? Event.info("registry_conflict_ended").reason("the edit conflict is resolved: no conflict copy is left")
                             : Event.warn("registry_conflict")
-                                    .reason(now + ": two nodes changed the same file, and this one was set aside;"
-                                            + " it is not read, so merge it into the original and delete it"));
+                                    .reason(now + ": two nodes changed the same file, and the losing edit is in"
+                                            + " this conflict copy, which Outrider ignores; merge it into the"
+                                            + " original and delete the copy"));
         }
         conflicts = now;
     }

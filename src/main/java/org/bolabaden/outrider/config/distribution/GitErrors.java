@@ -27,11 +27,11 @@ final class GitErrors {
                     "put the server's current host key into known_hosts_file"),
             Map.entry(
                     Pattern.compile("error: 30[1278]"),
-                    "it was renamed or moved, or its URL needs https:// or a .git suffix: set 'repo' to the"
+                    "the repository was renamed or moved, or its URL needs https:// or a .git suffix: set 'repo' to the"
                             + " current URL"),
             Map.entry(
                     Pattern.compile("dubious ownership"),
-                    "on its machine, run: git config --system --add safe.directory PATH"),
+                    "on the repository's host, run: git config --system --add safe.directory PATH"),
             Map.entry(
                     Pattern.compile("[Rr]epository.* not found|does not appear to be a git repository"),
                     "check that 'repo' is correct, and that the token or key has access to it"),

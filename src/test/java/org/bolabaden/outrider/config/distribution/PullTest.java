@@ -297,7 +297,7 @@ class PullTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"301, it was renamed or moved", "404, is correct", "429, raise interval"})
+    @CsvSource({"301, the repository was renamed or moved", "404, is correct", "429, raise interval"})
     void whatAHostAnswersComesWithItsRemedy(int status, String remedy) {
         try (ReceivingServer host = new ReceivingServer()) {
             host.answers(status, Map.of("Location", host.url("/new.git/info/refs")), "");

@@ -130,7 +130,8 @@ record PeerRegistryValidator(ConfigurationDirectory files, NodeSettings settings
                             offered.contents().keySet(),
                             offered.edition().version())
                     .orElseThrow(() -> new IOException(
-                            "it has files that its main file does not include; edit services.yaml again on any node"));
+                            "it has files that its main file does not include; edit services.yaml on any node"
+                                    + " to publish a new version"));
         } catch (ConfigurationException mistakes) {
             throw new IOException(
                     "it does not load here: "

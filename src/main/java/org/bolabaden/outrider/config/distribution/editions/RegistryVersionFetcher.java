@@ -100,7 +100,7 @@ final class RegistryVersionFetcher {
             case RegistryVersionChoice.Refuse(String why) -> {
                 passedOver = Math.max(passedOver, edition.generation());
                 throw new IOException(
-                        why + "; correct the file there, or if it is intended, make that change on this node");
+                        why + "; correct the file on that peer, or if the change is intended, make it on this node");
             }
         }
         return true;

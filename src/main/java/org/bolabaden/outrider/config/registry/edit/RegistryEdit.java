@@ -84,7 +84,7 @@ public final class RegistryEdit {
             return files.registryOf(copy.resolve(before.source()), settings);
         } catch (ConfigurationException mistakes) {
             throw new IOException(
-                    "services.yaml would be invalid; change that place by hand first: "
+                    "services.yaml would be invalid after this change; first fix this by hand: "
                             + mistakes.errors().getFirst().toString().replace(copy + "/", ""),
                     mistakes);
         } finally {

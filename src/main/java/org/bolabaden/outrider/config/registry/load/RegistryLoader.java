@@ -121,7 +121,7 @@ public final class RegistryLoader {
         if (isTooLarge()) {
             mistakes.add(
                     SourcePosition.startOf(file),
-                    "services.yaml is too large from here on, expected at most " + MAX_MIB + " MiB and " + MAX_VALUES
+                    "services.yaml is too large once this file is read, expected at most " + MAX_MIB + " MiB and " + MAX_VALUES
                             + " values in all its files");
             return;
         }

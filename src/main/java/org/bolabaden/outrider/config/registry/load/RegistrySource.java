@@ -52,7 +52,7 @@ record RegistrySource(Path directory, NodeSettings settings, DistributionSetting
         } catch (IOException nothing) {
             mistakes.add(
                     SourcePosition.startOf(directory.resolve("distribution.yaml")),
-                    "no commit was fetched yet, expected one in " + current() + ", where 'outrider run' puts it");
+                    "no commit was fetched yet, expected one in " + current() + "; start 'outrider run' to fetch it");
             return Optional.empty();
         }
     }

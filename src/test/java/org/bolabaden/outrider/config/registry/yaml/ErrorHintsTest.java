@@ -301,7 +301,8 @@ class ErrorHintsTest {
                                 "  b.example.org: {<<: 5, backends: [node1:80]}")
                         .lint())
                 .containsExactly(
-                        "services.yaml:2:29: http.a.example.org.balance: 'best' is not a balance, expected one of"
+                        "services.yaml:2:29: http.a.example.org.balance: 'best' is not a load-balancing algorithm,"
+                                + " expected one of"
                                 + " roundrobin, leastconn",
                         "services.yaml:5:23: '<<' merges 5, expected a mapping or a list of mappings");
     }

@@ -67,8 +67,8 @@ public final class AccessAdvice {
         if (!api.hosts().isEmpty()) {
             warn(
                     "api.token_file",
-                    "is not set, and api.hosts has names for a reverse proxy, so only a token can tell"
-                            + " an operator from any other client of that proxy; expected a file with a token");
+                    "is not set, and api.hosts suggests that the API is behind a reverse proxy, where Outrider"
+                            + " needs a token to tell an operator from other clients; expected a file with a token");
         } else if (isReachedByOthers()) {
             warn(
                     "api.token_file",
@@ -96,7 +96,8 @@ public final class AccessAdvice {
                     "peers.token_file",
                     "is not set, so any program that answers at another node's address can drain backends here"
                             + (settings.discovery().isPresent()
-                                    ? ". With discovery it can also claim host names and get their clients, or have routes refused"
+                                    ? ". With discovery it can also claim host names to receive their traffic,"
+                                            + " or make this node reject routes"
                                     : "")
                             + "; expected a file with a token that is the same on all nodes");
         }
@@ -146,7 +147,7 @@ public final class AccessAdvice {
             // Only the directory is checked here. A secret file that others can write is refused and reported
             // elsewhere.
             Path directory = secret.getValue().toAbsolutePath().resolveSibling("");
-            look.at(secret.getKey(), directory, "exchange the secret");
+            look.at(secret.getKey(), directory, "replace the secret");
         }
         settings.rights()
                 .readFilesIn()

@@ -18,8 +18,8 @@ final class CertificateAdvice {
                 && !PeerList.of(settings, registry).isEmpty()) {
             say.accept(
                     "peers.token_file",
-                    "is not set, so no certificate is shared with the other nodes; expected the same long token on"
-                            + " all nodes");
+                    "is not set, so no certificate is shared with the other nodes; set it to a file with the"
+                            + " same long token on all nodes");
         }
         boolean haproxy = CertificatePaths.haproxyDirectory(settings).isPresent();
         if (!haproxy && CertificatePaths.traefikFile(settings).isEmpty()) {
@@ -31,7 +31,8 @@ final class CertificateAdvice {
         if (haproxy && settings.haproxy().socket().isEmpty()) {
             say.accept(
                     "haproxy.socket",
-                    "is not set, so HAProxy needs a reload for each renewed certificate; expected its runtime socket");
+                    "is not set, so HAProxy needs a reload for each renewed certificate; set it to HAProxy's"
+                            + " runtime socket");
         }
     }
 }

@@ -58,13 +58,15 @@ public final class ConfigurationWarnings {
                             name -> advice.warn(
                                     "status_page.services",
                                     "names " + name
-                                            + ", which services.yaml lacks, so that it is shown as unknown; expected the name of a service"));
+                                            + ", which services.yaml lacks, so the status page shows it as"
+                                            + " unknown; expected the name of a service"));
             registry.discovery().hosts().keySet().stream()
                     .sorted()
                     .forEach(
                             host -> advice.warn(
                                     "http." + host,
-                                    "has no backends, so this node does not serve it; expected 'discovery: {}' in watcher.yaml"));
+                                    "has no backends, so this node does not serve it; to find its backends from"
+                                            + " container labels, add 'discovery: {}' in watcher.yaml"));
         }
         boolean anyPrimary = registry.services().values().stream()
                 .anyMatch(service -> service.primary().isPresent());
@@ -101,7 +103,8 @@ public final class ConfigurationWarnings {
                                     service.section().key() + "." + service.name() + ".middlewares",
                                     "work only in Traefik, and HAProxy serves " + service.name() + " without "
                                             + service.middlewares().orElse(List.of())
-                                            + "; expected builtin:traefik-http alone, or keys that both proxies know, such as basic_auth"));
+                                            + "; use only the template builtin:traefik-http, or keys that both"
+                                            + " proxies support, such as basic_auth"));
         }
     }
 
@@ -111,7 +114,7 @@ public final class ConfigurationWarnings {
                 .sorted()
                 .forEach(name -> warn(
                         "notify." + receiver.name() + ".services",
-                        "no service is called " + name + ", so it causes no alerts; expected some of "
+                        "no service is called " + name + ", so this filter entry matches no alerts; expected some of "
                                 + registry.services().keySet()));
     }
 
@@ -129,7 +132,8 @@ public final class ConfigurationWarnings {
                     "peers.redis.service",
                     redis.service().map(name -> "is " + name).orElse("is not set")
                             + ", and the services that have a primary are " + primaries
-                            + ", so the peers cannot exchange reports; expected one of these, or peers.redis.address");
+                            + ", so the peers cannot exchange reports; set it to a service that has a primary,"
+                            + " or set peers.redis.address");
         }
     }
 
@@ -162,13 +166,13 @@ public final class ConfigurationWarnings {
         if (nodes > 2 && withdrawal.deadPeersAfter().isEmpty()) {
             warn(
                     "dns.withdraw_dead_peers",
-                    "is not set, so clients are still sent to a dead node; expected"
+                    "is not set, so DNS would keep sending clients to a dead node; add"
                             + " 'withdraw_dead_peers: {after: 1m}' below 'dns:' in watcher.yaml");
         }
         if (nodes > 1 && withdrawal.edge().isEmpty()) {
             warn(
                     "dns.withdraw_on.unhealthy_edge",
-                    "is not set, so clients are still sent to this node while its proxy is dead; expected"
+                    "is not set, so DNS would keep sending clients to this node if its proxy died; add"
                             + " 'withdraw_on: {unhealthy_edge: {after: 30s}}' below 'dns:' in watcher.yaml");
         }
     }
@@ -182,7 +186,7 @@ public final class ConfigurationWarnings {
             warn(
                     path + ".check.role",
                     "marks all backends of another role down, and is not needed"
-                            + " to find the primary; expected a check without role");
+                            + " to find the primary; remove 'role' from the check");
         }
         service.backends().stream()
                 .filter(backend -> backend.weight().value() == 0)

@@ -52,8 +52,8 @@ public final class NodeAdvice {
         }
         return List.of("node: no backend is local, because this machine is called '" + self
                 + "' and the backends are on " + some(nodes())
-                + "; expected one of these as 'node:' in watcher.yaml, or '"
-                + self + "' there if this node runs none of them");
+                + "; set 'node:' in watcher.yaml to one of these, or to '"
+                + self + "' if this node really runs no backend");
     }
 
     /** Warns if this node's name differs from the registry's name for it, under which peers look it up in the store. */
@@ -63,7 +63,7 @@ public final class NodeAdvice {
         return found
                 ? List.of()
                 : List.of("node: is '" + settings.node() + "', and the peers look for '" + self
-                        + "' in their store; expected 'node: " + self + "' in watcher.yaml");
+                        + "' in the shared Redis or etcd; expected 'node: " + self + "' in watcher.yaml");
     }
 
     private List<String> nearNames() {

@@ -93,7 +93,7 @@ final class SiteAdvice {
             say.accept(
                     ".https",
                     "cannot be applied" + (entrance.options().isPresent() ? ", so no client is served" : "")
-                            + "; expected traefik.https_entrypoint in watcher.yaml");
+                            + "; set traefik.https_entrypoint in watcher.yaml");
         }
     }
 }

@@ -29,7 +29,8 @@ public final class SocketAdvice {
                         ? "so each change reloads HAProxy: a new primary at once, health changes and drains at most"
                                 + " every 5 s, weights every 30 s"
                         : "and no template has a reload command, so HAProxy learns of no change until you reload it")
-                + ". Outrider also lacks HAProxy's request rates, response times and open sessions, and cannot see whether HAProxy runs the file"
+                + ". Outrider also lacks HAProxy's request rates, response times and open sessions, and cannot"
+                + " see whether HAProxy has loaded the rendered file"
                 + (anyPrimary ? " or cut the sessions to an earlier primary" : "")
                 + ". Write 'haproxy: {socket: " + SOCKET + "}' in watcher.yaml"
                 + (templates.getFirst().isBuiltinOrCopy()

@@ -47,7 +47,7 @@ public final class CheckSchema {
                             keys(ADDRESS, PORT, TIMEOUT),
                             fields -> one(fields, Optional.empty()))
                     .refusing(Map.of(
-                            "interval", "belongs to the whole check, beside all or any",
+                            "interval", "belongs to the whole check; move it up, next to 'all' or 'any'",
                             "all", "cannot be inside all or any",
                             "any", "cannot be inside all or any")),
             1,
@@ -81,7 +81,7 @@ public final class CheckSchema {
 
     private static Optional<RawCheck.Parts> parts(Fields fields) {
         if (fields.has(ALL) && fields.has(ANY)) {
-            fields.error("both all and any, expected one of them");
+            fields.error("has both 'all' and 'any', expected one of them");
         }
         return parts(fields, ALL, Check.Several.Mode.ALL).or(() -> parts(fields, ANY, Check.Several.Mode.ANY));
     }

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.support.tls.HealthCheckTlsSettings;
 /** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
 public final class CheckTlsSchema {
     private static final Key<Path> CA =
-            FilePathSchemas.limited("ca", "PEM file with the CAs to trust. Default: as for the traffic.");
+            FilePathSchemas.limited("ca", "PEM file with the CAs to trust. Default: same as for proxied traffic.");
     private static final Key<String> SERVER_NAME = Key.optional(
             "server_name",
             ScalarSchemas.HOST,
-            "The server name to send (SNI) and verify. Default: as for the traffic.");
+            "The server name to send (SNI) and verify. Default: same as for proxied traffic.");
     private static final Key<Path> CERTIFICATE =
             FilePathSchemas.limited("certificate", "PEM file with the client certificate and its chain.");
     private static final Key<Path> KEY = FilePathSchemas.limited(
@@ -31,7 +31,7 @@ public final class CheckTlsSchema {
                     true, fields.get(CA), fields.get(SERVER_NAME), credentials(fields, CERTIFICATE, KEY)));
 
     public static final Schema<HealthCheckTlsSettings> FORM = new EitherSchema<>(
-            ScalarSchemas.truth("a switch for TLS")
+            ScalarSchemas.truth("a TLS setting")
                     .map(wanted -> wanted ? HealthCheckTlsSettings.ON : HealthCheckTlsSettings.OFF),
             IN_FULL);
     static final Key<HealthCheckTlsSettings> TLS = Key.optional(

@@ -16,10 +16,10 @@ final class DnsCheckSchema implements CheckKind {
             // Accepts any name that a DNS server can have, which is more than host names: underscores and the root are
             // allowed.
             ScalarSchemas.matching(
-                    "a name to ask for",
+                    "a DNS name to query",
                     "a name such as site.example.org",
                     "\\.|(?=.{1,253}$)[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?"),
-            "The name to ask for.");
+            "The DNS name to query.");
     private static final Key<RecordType> RECORD = Key.optional(
             "record",
             ScalarSchemas.word("a type of record", List.of(RecordType.values()), Enum::name),
@@ -71,7 +71,7 @@ final class DnsCheckSchema implements CheckKind {
         return switch (record) {
             case A -> "an IPv4 address";
             case AAAA -> "an IPv6 address";
-            default -> "no answer";
+            default -> "no 'answer' key for this type";
         };
     }
 

@@ -46,7 +46,7 @@ final class ExpectSchema {
                     .map(Regex::new),
             "An RE2 expression that matches somewhere in the first 64 KiB of the body.");
     private static final Key<Map<String, HeaderValue>> HEADERS = Key.optional(
-            "headers", HeadersSchema.EXPECTED_ONES, "Header values: the whole value, or ~ and an RE2 expression.");
+            "headers", HeadersSchema.EXPECTED_ONES, "Required response headers: the exact value, or ~ and an RE2 expression.");
     private static final Key<Map<String, String>> JSON = Key.optional(
             "json", HeadersSchema.JSON, "Values in a JSON body of at most 64 KiB, by JSON pointer: {/status: UP}.");
     private static final Key<Map<String, HeaderValue>> IDENTITY = Key.optional(

@@ -21,7 +21,7 @@ final class HttpCheckSchema implements CheckKind {
                             "a request path",
                             "a path such as /_healthz, at most 1024 characters of a URL",
                             "/[A-Za-z0-9._~!$&'()*+,;=:@%/?-]{0,1023}"),
-                    "The path to ask for, with its query.")
+                    "The request path, with its query string.")
             .byDefault("/");
     private static final Key<String> METHOD = Key.optional(
             "method",

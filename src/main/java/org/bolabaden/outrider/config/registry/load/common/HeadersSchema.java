@@ -27,7 +27,7 @@ public final class HeadersSchema {
             .onlyIf(value -> !value.contains("${"))
             .neverShown();
     private static final ScalarSchema<HeaderValue> EXPECTED = ScalarSchemas.text(
-                    "what a header must be",
+                    "a header value to match",
                     "a text of 1 to 1024 characters, or a tilde and an RE2 expression",
                     Regex.MAX)
             .map(HeaderValue::parse)

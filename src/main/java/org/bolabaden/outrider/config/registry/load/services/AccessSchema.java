@@ -42,7 +42,7 @@ public final class AccessSchema {
     static final Key<Path> BASIC_AUTH = FilePathSchemas.limited(
             "basic_auth", "File with users and their password hashes, as `htpasswd -B` writes it.");
 
-    private static final ScalarSchema<URI> ASKED = UrlSchemas.of("the server that decides")
+    private static final ScalarSchema<URI> ASKED = UrlSchemas.of("an auth server")
             .onlyIf(url -> Endpoint.of(url).port() > 0)
             .map(url -> URI.create(url.toASCIIString()));
     private static final Key<URI> URL = Key.required("url", ASKED, "The URL of the auth server.");

@@ -50,7 +50,8 @@ final class CheckMemoryLimit {
             mistakes.add(
                     service.name(),
                     "the checks of all backends need more than " + MAX_MIB
-                            + " MiB from here on, expected fewer or shorter headers, texts and expressions");
+                            + " MiB of memory once this service is added, expected fewer or shorter headers,"
+                            + " texts and expressions");
         }
     }
 

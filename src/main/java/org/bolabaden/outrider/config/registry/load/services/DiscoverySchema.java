@@ -74,9 +74,8 @@ public final class DiscoverySchema {
                             "a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
                     0,
                     "a list such as [bans@file]"),
-            "Middlewares that admit the same clients whatever address they see. Their routes are shared even if"
-                    + " nodes forward that"
-                    + " address only in headers. A name without @ matches any provider.");
+            "Middlewares whose access decisions do not depend on the source IP. Their routes are shared even if"
+                    + " nodes forward the client's IP only in headers. A name without @ matches any provider.");
 
     /** What services.yaml says under {@code discovery:}. */
     record Written(List<String> names, List<String> harmless) {

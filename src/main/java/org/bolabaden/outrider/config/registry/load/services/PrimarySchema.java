@@ -27,11 +27,11 @@ final class PrimarySchema {
             "primary",
             ScalarSchema.text(
                     "a primary",
-                    "role, or the host or host:port of a backend",
+                    "the word role, or the host or host:port of a backend",
                     PrimarySchema::choice,
                     schema -> schema.put(
                             "pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.-]+)(:[0-9]{1,5})?$|^[0-9A-Fa-f:.]+$")),
-            "Without Sentinel: the host of the primary, or role for the backend that answers ROLE with master.");
+            "Without Sentinel: the primary's host, or `role` to use the backend whose ROLE is master.");
     static final Key<Integer> PORT =
             Key.required("port", ScalarSchemas.PORT, "The port that HAProxy binds for it on every node.");
     static final Key<Duration> MAX_LAG = Key.optional(
@@ -70,7 +70,7 @@ final class PrimarySchema {
     /** Reports keys about the primary that do not go together. */
     static void verify(Fields fields) {
         if (fields.has(SENTINEL) && fields.has(PRIMARY)) {
-            fields.error("both sentinel and primary, expected one of them");
+            fields.error("has both 'sentinel' and 'primary', expected one of them");
         }
         if (!fields.has(SENTINEL) && !fields.has(PRIMARY)) {
             fields.error(READ_POOL, "the service has no primary, expected sentinel or primary beside it");

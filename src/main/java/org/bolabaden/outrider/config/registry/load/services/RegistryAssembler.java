@@ -89,7 +89,7 @@ public final class RegistryAssembler {
                 if (nodes.size() == MAX_NODES + 1) {
                     mistakes.add(
                             row.name(),
-                            "more than " + MAX_NODES + " nodes, expected fewer; divide them into several groups");
+                            "more than " + MAX_NODES + " nodes, expected fewer; divide them into separate fleets");
                 }
             }
         });
@@ -98,7 +98,7 @@ public final class RegistryAssembler {
             if (isTooLarge()) {
                 mistakes.add(
                         service.name(),
-                        "services.yaml is too large from here on, expected at most " + LARGEST
+                        "services.yaml is too large once this service is added, expected at most " + LARGEST
                                 + " backends in all its files, where each service counts as " + SERVICE_SIZE
                                 + " more; divide the services among several groups of nodes");
                 services.clear();

@@ -125,7 +125,7 @@ final class ServiceOverlapCheck {
         if (!value.apply(other.site().entrance())
                 .equals(value.apply(service.site().entrance()))) {
             mistakes.add(
-                    at, "shares a " + shared + " with " + other.name() + ", expected the same " + key + " at both");
+                    at, "shares a " + shared + " with " + other.name() + ", expected the same " + key + " in both services");
         }
     }
 }

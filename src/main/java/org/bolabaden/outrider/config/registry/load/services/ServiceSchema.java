@@ -57,7 +57,7 @@ final class ServiceSchema {
             "For a service without backends: the only nodes whose containers may serve it.");
     static final Key<Balance> BALANCE = Key.optional(
                     "balance",
-                    ScalarSchemas.word("a balance", Balance.class),
+                    ScalarSchemas.word("a load-balancing algorithm", Balance.class),
                     "How new requests or sessions are spread.")
             .byDefault(Balance.ROUNDROBIN, Balance.ROUNDROBIN.key());
     static final Key<RawCheck> CHECK =
@@ -81,7 +81,7 @@ final class ServiceSchema {
             "middlewares",
             new ListSchema<>(TraefikNameSchemas.MIDDLEWARE, 0, "a list of middlewares"),
             "Traefik middlewares that each request passes first, such as authentication:"
-                    + " [auth@file]. []: none is needed.");
+                    + " [auth@file]. Write [] to declare that none is needed.");
     static final Key<Integer> PORT = Key.optional(
             "port", ScalarSchemas.PORT, "The port that HAProxy binds on every node. Required with backends.");
     static final Key<Boolean> IGNORE =
@@ -137,7 +137,7 @@ final class ServiceSchema {
                     "cache",
                     "belongs to http services",
                     "hosts",
-                    "belongs to http services, expected sni",
+                    "belongs to http services, expected sni for a tcp service",
                     "middlewares",
                     "belongs to http services"));
 

@@ -92,12 +92,12 @@ public final class SiteSchema {
             "redirects",
             HeadersSchema.byName(new TableSchema<>(
                     ScalarSchema.text(
-                            "what is redirected",
+                            "a redirect source",
                             "a host name, a path, or a path that ends with /*",
                             SiteSchema::redirected,
                             schema -> schema.put("minLength", 1)),
                     ScalarSchemas.matching(
-                            "where clients are sent",
+                            "a redirect target",
                             "a URL or a path, without a query",
                             "https?://[A-Za-z0-9._-]{1,253}(:[0-9]{1,5})?(/[A-Za-z0-9._~@:=+%/-]{0,1023})?|/(?!/)[A-Za-z0-9._~@:=+%/-]{0,1023}"),
                     "a mapping such as {/old: /new}")),
@@ -273,7 +273,7 @@ public final class SiteSchema {
         }
         if (service.primary().isPresent()) {
             refuse.accept(
-                    MAX_SESSIONS, "would leave clients waiting for a former primary, expected maxclients in Redis");
+                    MAX_SESSIONS, "would leave clients queued for the former primary after a failover, expected maxclients in Redis instead");
             refuse.accept(
                     WireProtocolSchema.SEND_PROXY,
                     "Redis does not know the PROXY protocol, expected a service without it");

@@ -41,7 +41,7 @@ final class WireProtocolSchema {
     static final Key<Protocol> PROTOCOL = Key.optional(
             "protocol",
             ScalarSchemas.word("a protocol", Protocol.class),
-            "The protocol towards the backends. Default: that of the check.");
+            "The protocol towards the backends. Default: the health check's protocol.");
     static final Key<Integer> SEND_PROXY = Key.optional(
             "send_proxy",
             ScalarSchemas.word("a version of the PROXY protocol", List.of(1, 2), version -> "v" + version),

@@ -26,7 +26,7 @@ final class ApiSchema {
             "listen",
             ScalarSchemas.ENDPOINT,
             Api.DEFAULT.listen(),
-            "Where it listens. Use a private address, never a public one.");
+            "The API's listen address. Use a private address, never a public one.");
     private static final Key<Path> TOKEN_FILE = FilePathSchemas.key(
             "token_file",
             "File with the token for changes such as drains. Without it, only a user of this machine may make"

@@ -59,7 +59,8 @@ public final class DistributionSchema {
             FilePathSchemas.key("token_file", "File with the token or password for https in its first line.");
     private static final Key<Path> ALLOWED_SIGNERS_FILE = FilePathSchemas.key(
             "allowed_signers_file",
-            "Accept only commits with a good ssh signature by one of these. The file is as ssh-keygen(1) describes"
+            "Accept only commits with a good ssh signature by a signer in this file. Its format is as"
+                    + " ssh-keygen(1) describes"
                     + " under ALLOWED SIGNERS.");
     private static final List<Key<?>> OF_GIT = List.of(
             REPO, BRANCH, PATH, INTERVAL, TIMEOUT, KEY_FILE, KNOWN_HOSTS_FILE, TOKEN_FILE, ALLOWED_SIGNERS_FILE);

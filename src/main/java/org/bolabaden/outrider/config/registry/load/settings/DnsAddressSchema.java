@@ -41,9 +41,9 @@ final class DnsAddressSchema {
     private static final Key<List<URI>> ECHO = Key.optional(
             "echo",
             new ListSchema<>(UrlSchemas.of("an echo service"), 1, "a list of URLs"),
-            "URLs that answer with your address and nothing else. For IPv6 name some that are reached by IPv6 only.");
+            "URLs that answer with your address and nothing else. For IPv6, include IPv6-only URLs.");
     private static final Key<Integer> AGREE = Key.optional(
-            "agree", ScalarSchemas.wholeNumber("a number of services", 1, 16), 2, "How many of them must agree.");
+            "agree", ScalarSchemas.wholeNumber("a number of services", 1, 16), 2, "How many echo URLs must return the same address.");
 
     static final Schema<AddressSource> FORM = new EitherSchema<>(
             LITERAL.map(address -> new AddressSource.Static(List.of(address))),

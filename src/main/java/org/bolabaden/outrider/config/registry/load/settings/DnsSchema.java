@@ -80,7 +80,7 @@ final class DnsSchema {
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval", ScalarSchemas.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
 
-    private static final Key<Boolean> ON_DRAIN = ScalarSchemas.flag("drain", true, "While this node is drained.");
+    private static final Key<Boolean> ON_DRAIN = ScalarSchemas.flag("drain", true, "Withdraw the records while this node is drained.");
     private static final Key<URI> CHECK = Key.optional(
             "check",
             UrlSchemas.of("a check of the proxies"),
@@ -100,12 +100,12 @@ final class DnsSchema {
             "after",
             ScalarSchemas.duration("1s", "1h"),
             Duration.ofSeconds(30),
-            "How long the proxy must be unhealthy.");
+            "How long the proxy must be unhealthy before the withdrawal.");
     private static final Key<EdgeCheck> EDGE = Key.optional(
             "unhealthy_edge",
             MappingSchema.checked(
                     "a mapping such as {after: 30s}", List.of(CHECK, HOST, STATUS, AFTER), DnsSchema::edgeCheck),
-            "While this node's own proxies do not answer.");
+            "Withdraw the records while this node's proxies do not respond.");
     private static final Key<Withdrawal> WITHDRAW_ON = Key.optional(
             "withdraw_on",
             MappingSchema.of(
@@ -222,7 +222,7 @@ final class DnsSchema {
             types.stream()
                     .filter(type -> !there.contains(type))
                     .forEach(type -> fields.error(
-                            "'types' has " + type + ", and 'address' has none of that kind; expected one"));
+                            "'types' has " + type + ", and 'address' has none of that kind; expected such an address, or remove that type"));
             types.addAll(types.isEmpty() ? there : Set.of());
         }
         if (types.isEmpty()) {
@@ -238,8 +238,7 @@ final class DnsSchema {
 
     private static DnsSettings.Provider cloudflare(Fields fields) {
         if (fields.value(PROXIED) && fields.has(TTL)) {
-            fields.error("'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; expected one"
-                    + " of them");
+            fields.error("'ttl' has no effect with 'proxied: true', because Cloudflare sets the TTL; remove 'ttl' or 'proxied'");
         }
         return new Cloudflare(
                 fields.value(API_URL),
@@ -271,6 +270,6 @@ final class DnsSchema {
         others.stream()
                 .filter(fields::has)
                 .forEach(key -> fields.error(
-                        "'" + key.name() + "' does not belong to provider: " + provider + ", expected it left out"));
+                        "'" + key.name() + "' does not belong to provider: " + provider + "; remove that key"));
     }
 }

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.config.registry.yaml.Schema;
 /** Describes {@code events:}. */
 final class EventsSchema {
 
-    private static final Key<Path> FILE = FilePathSchemas.key("file", "The file. Its directory must exist.");
+    private static final Key<Path> FILE = FilePathSchemas.key("file", "The event log file. Its directory must exist.");
     private static final Key<Long> MAX_SIZE = Key.optional(
                     "max_size", ScalarSchemas.size("100kB", "100GB"), "The size at which the file is rotated.")
             .byDefault(Events.DEFAULT.maxSize(), "10MB");

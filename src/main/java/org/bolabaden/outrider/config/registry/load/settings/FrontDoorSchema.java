@@ -37,7 +37,8 @@ final class FrontDoorSchema {
                                     List.of(CERTIFICATES, DNS, CA_FILE),
                                     fields -> Optional.of(new SiteProbeSettings(
                                             fields.value(CERTIFICATES), fields.value(DNS), fields.get(CA_FILE))))),
-                    "Report names that this node's own proxy does not serve, or serves with a bad certificate.")
+                    "Probe each site through this node's proxy, and report those that are not served or have a"
+                            + " bad certificate.")
             .byDefault(Optional.of(SiteProbeSettings.DEFAULT), "on");
 
     private FrontDoorSchema() {}

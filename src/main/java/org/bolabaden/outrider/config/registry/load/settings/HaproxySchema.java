@@ -73,7 +73,7 @@ public final class HaproxySchema {
     private static final Key<String> LOG = Key.optional(
             "log",
             ScalarSchemas.matching(
-                    "a place for a log",
+                    "a log target",
                     "stdout, stderr, the path of a UNIX socket such as /dev/log, or address:port of a syslog server",
                     "stdout|stderr|/[A-Za-z0-9/._+@:,=-]{1,1023}|(\\[[0-9A-Fa-f:.]{2,45}\\]|[A-Za-z0-9_.-]{1,253}):[1-9][0-9]{0,4}"),
             "Where HAProxy writes its access log: stdout, /dev/log or a syslog server. Default: where your own global"

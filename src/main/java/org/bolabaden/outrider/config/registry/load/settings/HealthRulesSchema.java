@@ -63,7 +63,8 @@ final class HealthRulesSchema {
                                     "a mapping such as {half_life: 90s, suppress: 2400, reuse: 1500}",
                                     List.of(HALF_LIFE, SUPPRESS, REUSE, CEILING),
                                     HealthRulesSchema::flap)),
-                    "Keep a flapping backend out until it is steady. Servers that your own haproxy.cfg checks, and all under --haproxy, get this only if you set it.")
+                    "Keep a flapping backend out until it is steady. Off unless set explicitly with --haproxy,"
+                            + " and for servers that your own haproxy.cfg checks.")
             .byDefault(HealthRules.DEFAULT.flap(), "on");
 
     private static final Key<List<Endpoint>> WITNESSES = Key.optional(
@@ -79,7 +80,8 @@ final class HealthRulesSchema {
                                     "a mapping such as {witnesses: [\"10.8.0.1:22\"]}",
                                     List.of(WITNESSES),
                                     HealthRulesSchema::isolation)),
-                    "Keep the backends' states while no other host responds, since that may be a network partition.")
+                    "Freeze the backends' health states while no other host responds, since that may be a"
+                            + " network partition.")
             .byDefault(HealthRules.DEFAULT.isolation(), "on");
 
     static final List<Key<?>> KEYS = List.of(SLOW_INTERVAL, SLOW_AFTER, FLAP, ISOLATION);

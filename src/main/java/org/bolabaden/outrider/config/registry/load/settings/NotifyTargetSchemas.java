@@ -73,7 +73,7 @@ final class NotifyTargetSchemas {
                             "a tag", "1 to 64 letters, digits, '_', '+' and '-'", "[A-Za-z0-9_+-]{1,64}"),
                     0,
                     "a list of tags"),
-            "More tags.");
+            "Additional ntfy tags.");
     private static final ScalarSchema<String> MAIL_ADDRESS = ScalarSchemas.matching(
             "a mail address",
             "an address such as ops@example.org",
@@ -82,7 +82,7 @@ final class NotifyTargetSchemas {
             Key.required("server", ScalarSchemas.ENDPOINT, "The mail server and its port.");
     private static final Key<MailTls> TLS = Key.optional(
             "tls",
-            ScalarSchemas.word("a way to TLS", MailTls.class),
+            ScalarSchemas.word("a TLS mode", MailTls.class),
             "How the session is encrypted. Certificates are always verified. Default: tls on port 465, else starttls.");
     private static final Key<String> USER = Key.optional(
             "user",
@@ -109,7 +109,7 @@ final class NotifyTargetSchemas {
                             .add("string")
                             .add("integer"),
                     ScalarSchema.Repeated.AMOUNTS),
-            "Its number, or @name.");
+            "The chat ID, or a channel's @name.");
     private static final Key<String> ROOM = Key.required(
             "room",
             ScalarSchemas.matching("the ID of a room", "one such as \"!abc:example.org\", in quotes", "![!-~]{1,254}"),

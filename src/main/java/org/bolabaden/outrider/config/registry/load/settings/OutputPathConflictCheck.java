@@ -42,7 +42,7 @@ public final class OutputPathConflictCheck {
                     mistakes.add(
                             output,
                             ConfigExcerptRedactor.name(output.value().toString())
-                                    + " is a file that Outrider reads, expected another one to write");
+                                    + " is a file that Outrider reads, expected a different output path");
                 }
             });
         }

@@ -36,7 +36,7 @@ public final class PeerStoreSchema {
             "/outrider/");
 
     private static final ScalarSchema<String> PREFIX_FORM = ScalarSchemas.matching(
-            "the beginning of the keys",
+            "a key prefix",
             "1 to 64 of letters, digits and any of / : . _ - { }",
             "[A-Za-z0-9/:._{}-]{1,64}");
 
@@ -50,7 +50,7 @@ public final class PeerStoreSchema {
             Key.optional("address", ScalarSchemas.ENDPOINT, "A Redis (host:port), instead of a service.");
     private static final Key<List<URI>> ENDPOINTS = Key.optional(
             "endpoints",
-            new ListSchema<>(UrlSchemas.of("a member"), 1, "a list of URLs"),
+            new ListSchema<>(UrlSchemas.of("an etcd member"), 1, "a list of URLs"),
             "The URLs of etcd's members. Default: http://127.0.0.1:2379.");
     private static final Key<String> USER = Key.optional(
             "user",
@@ -77,7 +77,7 @@ public final class PeerStoreSchema {
                     "a mapping such as {service: redis-main}",
                     List.of(SERVICE, ADDRESS, USER, PASSWORD, CA, CERTIFICATE, KEY, TLS, REDIS_PREFIX),
                     PeerStoreSchema::redis),
-            "The Redis, with via: redis.");
+            "The Redis connection for `via: redis`.");
     static final Key<PeerStore.Etcd> ETCD = Key.optional(
             "etcd",
             MappingSchema.of(
@@ -91,13 +91,13 @@ public final class PeerStoreSchema {
                             fields.get(CA),
                             CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
                             fields.value(ETCD_PREFIX))),
-            "The etcd, with via: etcd.");
+            "The etcd connection for `via: etcd`.");
 
     private PeerStoreSchema() {}
 
     private static PeerStore.Redis redis(Fields fields) {
         if (fields.has(SERVICE) && fields.has(ADDRESS)) {
-            fields.error("'service' and 'address', expected one of them");
+            fields.error("has both 'service' and 'address', expected one of them");
         }
         return new PeerStore.Redis(
                 fields.get(SERVICE),

@@ -43,7 +43,7 @@ final class PeersSchema {
             "The other nodes and their URLs. Default: the other nodes in services.yaml, at port 9180.");
     private static final Key<Via> VIA = Key.optional(
                     "via",
-                    ScalarSchemas.word("a carrier", Via.class),
+                    ScalarSchemas.word("a peer transport", Via.class),
                     "How the nodes tell each other what is drained and down: directly, or through a Redis or etcd that"
                             + " you have.")
             .byDefault(Via.HTTP, "http");

@@ -36,7 +36,8 @@ final class PoolRulesSchema {
     private static final Key<Boolean> LOCAL_FIRST = Key.optional(
                     "local_first",
                     ScalarSchemas.onOrOff(true, false),
-                    "Prefer a backend on this node while it keeps up. Always on for containers with Traefik labels.")
+                    "Prefer a backend on this node unless it is overloaded. Always on for containers with"
+                            + " Traefik labels.")
             .byDefault(true, "on");
     private static final Key<Percent> PANIC = Key.optional(
             "panic",

@@ -34,7 +34,7 @@ final class RegistryRightsSchema {
     private static final Key<Boolean> USE_LOOPBACK = ScalarSchemas.flag(
             "use_loopback", false, "Allow backends on this node's loopback, and at link-local addresses.");
     private static final ScalarSchema<RegistryRights> IN_A_WORD = ScalarSchemas.word(
-            "what services.yaml may do",
+            "a permission level for services.yaml",
             List.of(RegistryRights.NOTHING, RegistryRights.EVERYTHING),
             rights -> rights.equals(RegistryRights.NOTHING) ? "nothing" : "everything");
 

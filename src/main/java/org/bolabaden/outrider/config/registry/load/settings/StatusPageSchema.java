@@ -12,7 +12,7 @@ import org.bolabaden.outrider.support.names.Endpoint;
 /** Describes {@code status_page:}. */
 final class StatusPageSchema {
     private static final Key<Endpoint> LISTEN =
-            Key.required("listen", ScalarSchemas.ENDPOINT, "Where it listens. Nothing else is served there.");
+            Key.required("listen", ScalarSchemas.ENDPOINT, "The status page's listen address. Nothing else is served there.");
     private static final Key<String> TITLE = Key.optional(
             "title",
             ScalarSchemas.matching("a title", "one line of 1 to 100 characters", ".{1,100}"),

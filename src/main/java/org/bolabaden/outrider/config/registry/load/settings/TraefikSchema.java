@@ -26,7 +26,7 @@ final class TraefikSchema {
     private static final Key<String> HTTPS = Key.optional(
             "https_entrypoint",
             TraefikNameSchemas.NAME,
-            "The entry point for HTTPS. With it HTTP is redirected there.");
+            "The entry point for HTTPS. If set, HTTP is redirected to HTTPS.");
     private static final Key<String> RESOLVER = Key.optional(
             "cert_resolver",
             TraefikNameSchemas.NAME,

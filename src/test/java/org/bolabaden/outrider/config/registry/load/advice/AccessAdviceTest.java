@@ -86,7 +86,7 @@ class AccessAdviceTest {
 
         assertThat(lines)
                 .containsExactly("api.token_file: /srv can be written by everybody on this machine, which is enough to"
-                        + " exchange the secret; expected chmod o-w /srv");
+                        + " replace the secret; expected chmod o-w /srv");
     }
 
     @Test

@@ -86,8 +86,7 @@ class ConfigurationWarningsTest {
         assertThat(advice(
                         "notify: [{slack: {url_file: s}, services: [redis, rdis]}]",
                         "check: {type: redis}, " + BACKENDS))
-                .containsExactly("notify.slack.services: no service is called rdis,"
-                        + " so it causes no alerts; expected some of [redis]");
+                .containsExactly("notify.slack.services: no service is called rdis, so this filter entry matches no alerts; expected some of [redis]");
     }
 
     @Test
@@ -99,7 +98,7 @@ class ConfigurationWarningsTest {
                 .isEmpty();
         assertThat(advice("{" + master + "peers: {via: redis, redis: {service: cache}}}", service))
                 .containsExactly("peers.redis.service: is cache, and the services that have a primary are [redis], so"
-                        + " the peers cannot exchange reports; expected one of these, or peers.redis.address");
+                        + " the peers cannot exchange reports; set it to a service that has a primary, or set peers.redis.address");
         assertThat(advice("{" + master + "peers: {via: redis}}", BACKENDS))
                 .singleElement()
                 .asString()
