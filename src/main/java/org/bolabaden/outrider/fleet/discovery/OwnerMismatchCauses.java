@@ -55,7 +55,7 @@ record OwnerMismatchCauses(NodeName self, DiscoveredState state, Instant now) {
         return Optional.of(Cause.ofConfiguration(
                 CauseKind.OWNER,
                 claim.host() + " " + claim.node(),
-                "only the clients of " + claim.node() + " get its container for " + claim.host(),
+                "only clients that connect to " + claim.node() + " reach its container for " + claim.host(),
                 refusal.reason(),
                 "'outrider discovered' shows which nodes serve the name.",
                 now));
@@ -89,7 +89,8 @@ record OwnerMismatchCauses(NodeName self, DiscoveredState state, Instant now) {
                 .anyMatch(variant -> route.nodes().stream()
                         .anyMatch(node -> !node.equals(self) && !variant.edges().containsKey(node)))) {
             return Optional.of(
-                    "this node cannot pass its requests on to every copy: 'outrider discovered' shows the hops");
+                    "this node cannot forward requests to every copy; 'outrider discovered' shows how it"
+                            + " reaches each node");
         }
         if (route.nodes().indexOf(self) > 0 && !canPassOver(route)) {
             return Optional.of("another router has the priority just above that of "

@@ -129,7 +129,7 @@ record TlsOptionsCauses(NodeName self, Map<NodeName, NodeOffers> offers, Instant
                 first.options,
                 self + " serves " + first.host + (more > 0 ? " and " + more + " more" : "")
                         + " without the TLS options " + first.options,
-                "no file in Traefik's directory on " + self + " defines them as " + first.node + " does",
+                "no file in Traefik's directory on " + self + " defines these options the way " + first.node + " does",
                 "Copy the definition of " + first.options + " from " + first.node + " to " + self + ".",
                 now);
     }

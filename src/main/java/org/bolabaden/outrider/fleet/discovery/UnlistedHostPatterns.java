@@ -39,7 +39,8 @@ record UnlistedHostPatterns(Map<NodeName, NodeOffers> offers, DiscoveryRules rul
                 pattern + " is served only by " + nodes,
                 "",
                 "a host pattern is shared only if services.yaml names it: " + HostPatternRouters.entry(pattern),
-                "Add that line once all nodes run 0.5.0 or later; 'outrider discovered' there lists the routers that it shares. If a"
+                "Add that line once all nodes run 0.5.0 or later; to see which routers it would share, run"
+                        + " 'outrider discovered' on a node that serves the pattern. If a"
                         + " container is meant for its node alone, give it the label outrider.copies=this-node-only.",
                 now,
                 Cause.About.CONFIGURATION,

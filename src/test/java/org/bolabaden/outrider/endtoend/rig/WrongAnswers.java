@@ -27,7 +27,7 @@ public record WrongAnswers(Fleet fleet, FleetNode owner, FleetNode other) {
             awaitCause(node, "blog", "301, a redirect to itself");
             awaitCause(node, "panel", "400, which mentions HTTPS", ":" + TLS_ONLY);
             awaitCause(node, "photos", "doorman.invalid");
-            awaitCause(node, "nas", "call it lax@file");
+            awaitCause(node, "nas", "refer to it as lax@file");
             awaitCause(node, "teams", "syntax of Traefik 2");
             awaitCause(node, "chat", ROUTERS + "https-chat.entrypoints=websecure");
         }

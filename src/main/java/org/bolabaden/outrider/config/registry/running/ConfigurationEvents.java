@@ -112,7 +112,7 @@ final class ConfigurationEvents {
                 .map(ConfigurationError::toString)
                 .collect(Collectors.joining("; "));
         String stays =
-                "the last good services.yaml " + reject.stays().registry().version() + " stays";
+                "the last good services.yaml " + reject.stays().registry().version() + " stays in use";
         return fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
     }
 
@@ -137,7 +137,8 @@ final class ConfigurationEvents {
     private static Event lastGood(LastGoodRegistry serves) {
         return Event.warn("registry_last_good")
                 .change("none", serves.registry().version())
-                .reason("serving the last good services.yaml " + serves + " until the files can be used");
+                .reason("serving the last good services.yaml " + serves + " until the current files are"
+                        + " corrected or confirmed");
     }
 
     /**
@@ -149,8 +150,8 @@ final class ConfigurationEvents {
     void settings(NodeSettings startedWith, NodeSettings before, NodeSettings now) {
         if (differ(before, now) && differ(startedWith, now)) {
             events.emit(Event.warn("restart_needed")
-                    .reason("node, haproxy, api, otlp, events or state_dir changed in watcher.yaml: they take effect"
-                            + " at the next start"));
+                    .reason("node, haproxy, api, otlp, events or state_dir changed in watcher.yaml: restart"
+                            + " Outrider to apply the change"));
         }
     }
 

@@ -60,7 +60,7 @@ public record NodeListGuard(KnownNodes known, Registry before, Registry after) {
         return now.address()
                 .filter(address -> HostName.isAddress(address) && !known.isAt(was.name(), address))
                 .map(address -> "it gives " + was.name() + " the address " + address + ", but that node has "
-                        + had.get() + " and not this one");
+                        + had.get() + " instead");
     }
 
     private Stream<Node> machines() {

@@ -80,7 +80,8 @@ public final class RegistryHistory {
             unsaved = Optional.empty();
             if (lastWarnings.remove(NOT_WRITTEN) != null) {
                 events.emit(Event.info("state_written")
-                        .reason(store.directory() + ": it is writable again, and has the running version"));
+                        .reason(store.directory() + " is writable again, and the running version of"
+                                + " services.yaml is now saved in it"));
             }
         } catch (IOException refused) {
             unsaved = Optional.of(new Unkept(loaded, since));
@@ -158,8 +159,9 @@ public final class RegistryHistory {
         int current = before.map(pin -> indexOf(own, pin)).orElse(0);
         int older = Math.max(0, own.size() - 1 - current);
         if (steps < 1 || steps > older) {
-            String kept = own.isEmpty() ? "none is kept" : "it is " + generation(own.get(current), true, false);
-            throw new RollbackException("%s: no version %d steps before the one that runs (%s, with %d older versions)"
+            String kept = own.isEmpty() ? "no version is saved" : "it is " + generation(own.get(current), true, false);
+            throw new RollbackException(
+                    "%s: cannot roll back: no version %d steps before the running one (%s, with %d older versions)"
                     .formatted(store.directory(), steps, kept, older));
         }
         Stored target = own.get(current + steps);
@@ -190,7 +192,7 @@ public final class RegistryHistory {
             warn(
                     NOT_WRITTEN,
                     refused,
-                    "the rollback would apply again if services.yaml returned to its earlier content");
+                    "delete pinned.json, or the ended rollback applies again if services.yaml is changed back");
         }
     }
 
@@ -209,9 +211,10 @@ public final class RegistryHistory {
             if (registry.version().equals(stored.version())) {
                 return Optional.of(new LastGoodRegistry(registry, stored.since()));
             }
-            warn(UNREADABLE, new IOException(stored.at() + " was changed"), "passing over it");
+            warn(UNREADABLE, new IOException(stored.at() + " was changed"), "this saved version of"
+                    + " services.yaml is skipped");
         } catch (ConfigurationException damaged) {
-            warn(UNREADABLE, new IOException(damaged.getMessage()), "passing over it");
+            warn(UNREADABLE, new IOException(damaged.getMessage()), "this saved version of services.yaml is skipped");
         }
         return Optional.empty();
     }

@@ -37,8 +37,8 @@ public final class SecretFileWarnings implements Stage {
                 .filter(SecretFile::isExposed)
                 .ifPresent(open -> events.emit(Event.warn("secret_exposed")
                         .reason("state_dir: " + open
-                                + " can be read by everybody on this machine, and this user may not"
-                                + " change that; expected chmod -R go-rwx")));
+                                + " can be read by everybody on this machine, and Outrider's user may not"
+                                + " change its permissions; run chmod -R go-rwx on it")));
     }
 
     /** Checks all secret files that the configuration names now. */

@@ -42,16 +42,16 @@ public record RegistryRightsCheck(RegistryRights rights) {
             String places = rights.places();
             return Optional.of(
                     places.isEmpty()
-                            ? "services.yaml may read no files on this node, expected none, or its directory listed"
-                                    + " in read_files_in"
+                            ? "services.yaml may read no files on this node, expected this key to be removed,"
+                                    + " or the file's directory listed in read_files_in"
                                     + ALLOW
                             : "services.yaml may not read this file on this node, expected one in " + places
                                     + ", or its directory listed in read_files_in" + ALLOW);
         }
         return rights.readFilesIn().isPresent() && hasForeignLink(file)
                 ? Optional.of(
-                        "there is a link in its path that belongs to neither root nor the directory's owner, expected"
-                                + " the file itself")
+                        "there is a link in its path that belongs to neither root nor the directory's owner,"
+                                + " expected a path without that symbolic link")
                 : RegularFileReader.fault(file);
     }
 

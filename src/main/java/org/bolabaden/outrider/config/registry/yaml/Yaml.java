@@ -53,7 +53,7 @@ public sealed interface Yaml {
             TEXT("text"),
             WHOLE_NUMBER("a number"),
             NUMBER("a number"),
-            TRUTH("a truth value"),
+            TRUTH("a boolean"),
             NOTHING("nothing"),
             VARIABLE("a variable"),
             ANY("text");

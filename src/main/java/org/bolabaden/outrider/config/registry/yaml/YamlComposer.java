@@ -179,7 +179,8 @@ public final class YamlComposer<V> {
         reach(depth + anchored.height(), alias);
         values += anchored.size();
         if (values > mostValues) {
-            throw refused(alias, "more than " + mostValues + " values, expected fewer (do aliases multiply?)");
+            throw refused(alias, "more than " + mostValues + " values, expected fewer (a YAML alias counts as"
+                    + " all the values that it expands to)");
         }
         characters += anchored.characters();
         aliasedCharacters += anchored.characters();

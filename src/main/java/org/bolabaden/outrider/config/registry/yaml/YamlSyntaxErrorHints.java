@@ -101,7 +101,7 @@ record YamlSyntaxErrorHints(
                 .results()
                 .filter(word -> word.start() <= column - 1 && column - 1 <= word.end())
                 .findFirst()
-                .map(word -> "what begins with " + word.group().charAt(0)
+                .map(word -> "text that begins with " + word.group().charAt(0)
                         + " has a special meaning in YAML, expected quotes around it");
     }
 

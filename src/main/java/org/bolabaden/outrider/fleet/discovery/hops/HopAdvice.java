@@ -65,7 +65,8 @@ public record HopAdvice(HopSelector fleet) {
                                 && needsProxy(
                                         variant.getKey(), variant.getValue().needs()))
                         .limit(1)
-                        .map(variant -> route.host() + " stays shared as before the upgrade, though "
+                        .map(variant -> route.host() + " is still served through other nodes, as before the"
+                                + " upgrade, but that may be unsafe because "
                                 + variant.getValue().needs().cause()));
     }
 

@@ -27,7 +27,7 @@ public final class StalledNodeChangeCauses {
         return Cause.ofConfiguration(
                 CauseKind.MOVE,
                 former.value(),
-                name + " is still served as " + former,
+                name + " is still reached under its former name " + former,
                 "services.yaml has " + name + " at the address of " + former
                         + ", and that node is not reachable under its new name",
                 "Give that node the same services.yaml, write 'node: " + name
@@ -40,7 +40,8 @@ public final class StalledNodeChangeCauses {
                 CauseKind.MOVE,
                 node.value(),
                 node + " is still reached at its former address",
-                "its new Traefik URL is not at its address in services.yaml, or does not answer; the former one is used for "
+                "the node's new Traefik URL does not answer, or does not match its address in services.yaml;"
+                        + " the former address is used for "
                         + NodeAddressTransitions.LONGEST_HOLD.toMinutes() + " minutes at the most",
                 "Give all nodes the same services.yaml, and look at discovery.edge on " + node + ".",
                 since);

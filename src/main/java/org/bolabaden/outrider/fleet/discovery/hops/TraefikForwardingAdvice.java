@@ -44,10 +44,11 @@ public record TraefikForwardingAdvice(MultiHopTraefikSettings edge, boolean tlsC
     private Stream<String> certificates() {
         List<String> lines = new ArrayList<>();
         edge.ownChallenges()
-                .forEach(entryPoint -> lines.add("certificates by HTTP-01 fail whenever the CA asks another node:"
+                .forEach(entryPoint -> lines.add("ACME HTTP-01 challenges fail whenever the CA connects to"
+                        + " another node:"
                         + " set allowACMEByPass: true on Traefik's entry point " + entryPoint));
         if (tlsChallenge) {
-            lines.add("certificates by TLS-ALPN-01 fail whenever the CA asks another node:"
+            lines.add("ACME TLS-ALPN-01 challenges fail whenever the CA connects to another node:"
                     + " give Traefik's resolver a dnsChallenge or an httpChallenge in place of its tlsChallenge");
         }
         if (!hasResolver && !edge.resolvers().isEmpty()) {

@@ -167,10 +167,10 @@ public final class ListenerProbes {
         return Optional.of(
                 status == 0
                         ? "HAProxy does not answer at " + question.listener()
-                                + "; start it with the file of builtin:haproxy-tcp, or"
+                                + "; start it with the configuration rendered from builtin:haproxy-tcp, or"
                                 + " give discovery.hop_bind a free address of this machine"
                         : "the program at " + question.listener()
-                                + " does not run the current file of builtin:haproxy-tcp;"
+                                + " does not run the latest configuration rendered from builtin:haproxy-tcp;"
                                 + " reload HAProxy, or give discovery.hop_bind another port");
     }
 

@@ -185,8 +185,8 @@ final class OfferCollector {
                 + ", where other nodes do not forward requests"
                 + names.of(tls ? EdgeScheme.HTTPS : EdgeScheme.HTTP)
                         .map(name -> ", expected " + name)
-                        .orElse("; traefik." + (tls ? "https" : "http")
-                                + "_entrypoint in watcher.yaml names the entry point for clients");
+                        .orElse("; set traefik." + (tls ? "https" : "http")
+                                + "_entrypoint in watcher.yaml to the entry point that clients use");
     }
 
     private void keep(Router router, Set<String> hosts, List<String> all, String why) {

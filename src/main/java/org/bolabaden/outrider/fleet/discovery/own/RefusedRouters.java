@@ -142,7 +142,8 @@ public record RefusedRouters(
                 .or(() -> named(NO_TRANSPORT, errors)
                         .map(RefusedRouters::withoutProvider)
                         .map(name -> "Labels cannot define a serversTransport. Define " + name
-                                + " under serversTransports in a file of Traefik's dynamic directory, and call it "
+                                + " under serversTransports in a file of Traefik's dynamic directory, and refer"
+                                + " to it as "
                                 + name + "@file."))
                 .or(() -> named(NO_PLUGIN, errors)
                         .map(plugin -> "Add the plugin " + plugin
@@ -186,7 +187,8 @@ public record RefusedRouters(
             default ->
                 Optional.of("The labels of "
                         + String.join(", ", containers.stream().limit(MAX_NAMED).toList()) + " define " + name
-                        + ", and Traefik drops it if they differ. Give it another name in each container.");
+                        + ", and Traefik drops it if their definitions differ. Give it another name in each"
+                        + " container.");
         };
     }
 

@@ -57,7 +57,8 @@ record PassthroughEntryPoint(int port, EntryPoint settings, List<Router> tcp, Li
         if (!taken) {
             return Optional.empty();
         }
-        return Optional.of("it listens at " + one.name() + ", and port " + one.port()
+        return Optional.of("it listens at " + one.name() + ", but nodes identify an entry point by its port,"
+                + " and port " + one.port()
                 + " of this node may lead to another entry point");
     }
 

@@ -48,7 +48,7 @@ public record PassthroughOutages(
                         waiting.get(new Copy(rival.node(), rival.claim().name())))
                 .map(owner -> "the container on " + rival.node()
                         + " has no authentication or IP allowlist, and the protected one on " + owner
-                        + " keeps the name while it is stopped");
+                        + " is stopped; the host name stays reserved for the protected container");
     }
 
     boolean isDrained(NodeName node, SniName name) {

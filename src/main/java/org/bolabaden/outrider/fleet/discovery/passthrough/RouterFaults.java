@@ -35,7 +35,8 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
         if (router.tlsOptions().isEmpty()) {
             return Stream.of(
                     "it is a TCP router without TLS, so its connections have no server name;"
-                            + " a tcp service in services.yaml or the label outrider.tcp shares a whole port, and outrider.tcp.public opens it to the internet");
+                            + " to serve its port on all nodes, use a tcp service in services.yaml or the label"
+                            + " outrider.tcp (outrider.tcp.public opens the port to the internet)");
         }
         Stream<String> unnamed = router.rule().orElseThrow().takesUnnamedHosts()
                 ? Stream.of("its rule is a catch-all or a pattern; only a name in HostSNI is passed through")

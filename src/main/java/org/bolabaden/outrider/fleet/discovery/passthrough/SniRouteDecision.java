@@ -192,7 +192,7 @@ record SniRouteDecision(
                 .findFirst()
                 .map(first -> first.claim().isShared()
                         ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
-                                + at.name() + " is not"
+                                + at.name() + " is not, so forwarding could expose a private service"
                         : fleet.outages()
                                 .whyWaiting(first)
                                 .orElse(first.node() + " keeps it local only; 'outrider discovered' on " + first.node()

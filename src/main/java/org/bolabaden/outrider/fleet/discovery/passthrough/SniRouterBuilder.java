@@ -270,8 +270,9 @@ record SniRouterBuilder(
                 ? "the Outrider of " + owner.node()
                         + " has not agreed to the TLS passthrough yet; it must be running, and reach this node"
                 : blocking.getFirst()
-                        + " may still pass other nodes' connections for it to this node, and a connection may cross"
-                        + " at most three nodes; start its Outrider, or remove it from services.yaml";
+                        + " may still pass other nodes' connections for this host name to this node, and a"
+                        + " connection may cross"
+                        + " at most three nodes; start Outrider on that node, or remove that node from services.yaml";
     }
 
     private String unproven(SniClaimingNode owner) {

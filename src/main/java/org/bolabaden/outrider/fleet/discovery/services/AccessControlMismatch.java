@@ -16,7 +16,8 @@ import org.bolabaden.outrider.support.observe.Event;
  */
 public record AccessControlMismatch(SharedRoute route) {
     private static final String REMEDY =
-            "If they let in the same clients, give the middlewares the same names on all nodes. If not, add the missing one.";
+            "If the middlewares let in the same clients, give them the same names on all nodes. If not, add the"
+                    + " missing middleware to the less protected copy.";
 
     public static Stream<AccessControlMismatch> among(List<SharedRoute> routes) {
         return routes.stream()

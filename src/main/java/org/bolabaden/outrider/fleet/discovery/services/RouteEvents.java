@@ -36,7 +36,8 @@ public final class RouteEvents {
             if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
                 events.add(Event.warn("route_contested").service(name).reason(contest(route)));
             } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
-                events.add(Event.info("route_settled").service(name).reason("all its nodes run the same application"));
+                events.add(Event.info("route_settled").service(name).reason("the conflict is over: all nodes"
+                        + " with this route run the same application"));
             }
         });
         return events;
@@ -61,11 +62,12 @@ public final class RouteEvents {
         Map.Entry<NodeName, OfferedRoute> other =
                 route.apart().entrySet().iterator().next();
         boolean copies = other.getValue().application().equals(route.route().application());
-        return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
+        return other.getKey() + " runs a different application under this"
+                + " host name (" + describe(other.getValue()) + ") than "
                 + nodes(route.nodes()) + " (" + describe(route.route())
-                + "), and serves it to its own clients alone: "
+                + "), and serves it only to clients that connect to it directly; to fix that, "
                 + (copies ? "give both the same authentication and IP allowlist, " : "")
-                + "give one of them another host name, or assign it to a node in services.yaml: http: {"
+                + "give one of them another host name, or assign the host name to a node in services.yaml: http: {"
                 + route.route().host().yamlKey() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";
     }

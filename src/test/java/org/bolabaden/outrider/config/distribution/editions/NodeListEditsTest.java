@@ -52,8 +52,8 @@ class NodeListEditsTest {
                 "3 | 1 | (?s)  node2.* | '' | it lacks 2 of 3 nodes (node2, node3)",
                 "2 | 1 | (?s)  node2.* | '' | it lacks 1 of 2 nodes (node2)",
                 "3 | 3 | (?s)  node3.* | '' | it lacks this node, node3",
-                "3 | 1 | 0.2} | 0.22} | it gives node2 the address 10.8.0.22, but that node has 10.8.0.2 and not this one",
-                "3 | 1 | 0.1} | 0.11} | it gives node1 the address 10.8.0.11, but that node has 10.8.0.1 and not this one",
+                "3 | 1 | 0.2} | 0.22} | it gives node2 the address 10.8.0.22, but that node has 10.8.0.2 instead",
+                "3 | 1 | 0.1} | 0.11} | it gives node1 the address 10.8.0.11, but that node has 10.8.0.1 instead",
                 "3 | 1 | address: 10.8.0.2 | '' | it removes the address 10.8.0.2 from node2"
             })
     void anAccidentIsHeldAndReachesNoOtherNode(int nodes, int on, String pattern, String replacement, String why)

@@ -144,7 +144,7 @@ class RegistryRollbackTest {
     void thereIsNoGoingBackBeyondTheFirst() {
         assertThatThrownBy(() -> fixture.rollback(3))
                 .isInstanceOf(RollbackException.class)
-                .hasMessageContaining("no version 3 steps before the one that runs")
+                .hasMessageContaining("no version 3 steps before the running one")
                 .hasMessageContaining("with 2 older versions")
                 .hasMessageNotContaining("\n");
         assertThatThrownBy(() -> fixture.rollback(0)).isInstanceOf(RollbackException.class);
