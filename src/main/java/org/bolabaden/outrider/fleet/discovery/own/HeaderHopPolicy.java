@@ -165,7 +165,7 @@ public record HeaderHopPolicy(DiscoveryRules rules, NodeAddresses nodes, EntryPo
         }
         if (middleware.type().equals("forwardauth")) {
             return Optional.of(
-                    " would tell its auth server a node's address in place of the client's (it sends the client's"
+                    " would tell its auth server a node's address in place of the client's (it is told the client's"
                             + " with trustForwardHeader, and the nodes in the entry point's forwardedHeaders.trustedIPs)");
         }
         return BLIND_TO_ADDRESSES.contains(middleware.type()) || isList(middleware)
