@@ -178,7 +178,7 @@ public record DockerApi(Path socket) {
                     || String.valueOf(refused.getMessage()).contains("ermission denied");
             throw new IOException(
                     "Docker does not answer at " + socket + " (" + refused.getMessage() + ")"
-                            + (denied ? ": expected a user in the socket's group" : ""),
+                            + (denied ? "; add Outrider's user to the socket's group" : ""),
                     refused);
         }
     }

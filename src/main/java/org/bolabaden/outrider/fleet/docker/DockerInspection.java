@@ -47,7 +47,7 @@ public record DockerInspection(DockerApi docker) {
     /**
      * The file at that path in the container, or the one that a link there leads to; empty if there is none.
      *
-     * @throws IOException if Docker does not answer, or the path is no regular file
+     * @throws IOException if Docker does not answer, or the path is not a regular file
      */
     public Optional<ContainerFile> file(String container, String path) throws IOException {
         Optional<Answer> answer = archive(container, path);
@@ -67,7 +67,7 @@ public record DockerInspection(DockerApi docker) {
         long start = answer.body().limit() - TAR_END - Math.ceilDiv(size, TAR_BLOCK) * TAR_BLOCK;
         // In Go's mode, the top eight bits mark directories, links and devices.
         if (stat.path("mode").asLong() >= 1 << 24 || size < 0 || start < TAR_BLOCK) {
-            throw new IOException(path + " in the container is no regular file");
+            throw new IOException(path + " in the container is not a regular file");
         }
         return new ContainerFile(
                 new String(answer.body().array(), (int) start, (int) size, StandardCharsets.UTF_8),
@@ -90,7 +90,7 @@ public record DockerInspection(DockerApi docker) {
             }
             if (status != OK) {
                 throw new IOException(docker.socket() + " answered " + status + " to GET " + path
-                        + ": expected Docker's own socket, without a filter in front of it");
+                        + ": expected Docker's own socket, not a socket proxy that filters requests");
             }
             String stat = exchange.header("X-Docker-Container-Path-Stat").orElse("");
             return Optional.of(new Answer(ByteBuffer.wrap(docker.whole(exchange)), stat));

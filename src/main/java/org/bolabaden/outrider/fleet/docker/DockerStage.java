@@ -123,8 +123,8 @@ public final class DockerStage implements Stage {
             if (++failures == REPORTED_AT) {
                 events.emit(Event.warn("docker_failed")
                         .reason(gone.getMessage()
-                                + "; Outrider uses the last known containers; expected"
-                                + " discovery.docker to be Docker's socket"));
+                                + "; Outrider uses the last known containers; check that Docker is running"
+                                + " and that discovery.docker is its socket"));
             }
             return AFTER_FAULT;
         } finally {

@@ -110,7 +110,7 @@ public record GoneNameEvents(Map<ServiceName, Outage> outages, Set<ServiceName> 
 
     private static Event lapse(GoneName gone, Predicate<NodeName> members) {
         String why = members.test(gone.node())
-                ? gone.node() + " no longer offers it; before that, " + gone.sentence()
+                ? gone.node() + " no longer lists it; last known state: " + gone.sentence()
                 : gone.node() + " has left the fleet";
         return Event.info("route_forgotten")
                 .service(gone.service())

@@ -57,7 +57,8 @@ record HolderConflictCauses(HolderElection decision, ClaimHolderRecord holder, I
                 .filter(other -> decision.holders()
                         .anyMatch(its -> its.place().equals(other.place()) && !decision.refuses(its, other)))
                 .findFirst()
-                .map(other -> twoCopies(other, "is active for another rule of the same router as " + holder.id()));
+                .map(other -> twoCopies(other, "also gets traffic, because its router has the same name but"
+                        + " a different rule from that of " + holder.id()));
     }
 
     private Cause down(ElectionCandidate one) {
@@ -67,8 +68,8 @@ record HolderConflictCauses(HolderElection decision, ClaimHolderRecord holder, I
                 name() + " is down: the copy on " + one.node() + " is refused",
                 words().state(),
                 "If " + one.id() + " has the data, remove any other copy"
-                        + (decision.canBeForgotten(holder) ? " and type " + words().forget() : "")
-                        + ". If not, remove it and run " + holder.id() + ".",
+                        + (decision.canBeForgotten(holder) ? " and run " + words().forget() : "")
+                        + ". If not, remove it and start " + holder.id() + ".",
                 since,
                 List.of(name()));
     }
@@ -79,8 +80,8 @@ record HolderConflictCauses(HolderElection decision, ClaimHolderRecord holder, I
                 name(),
                 "two copies of " + name() + " have served clients",
                 one.id() + " " + how,
-                "Compare their data, and run 'docker compose down' for one of them. If that is " + holder.id()
-                        + ", then type " + words().forget() + ".",
+                "Compare their data, and run 'docker compose down' for one of them. If you remove " + holder.id()
+                        + ", also run " + words().forget() + ".",
                 since,
                 List.of());
     }
@@ -96,7 +97,7 @@ record HolderConflictCauses(HolderElection decision, ClaimHolderRecord holder, I
                 "a second copy of " + name() + " on " + one.node() + " is refused",
                 words().whyRefused(one) + earlier,
                 "Run 'docker compose down' for each copy that lacks the data. If that includes the one on "
-                        + holder.node() + ", or that node is lost, then type " + words().forget() + ".",
+                        + holder.node() + ", or that node is lost, also run " + words().forget() + ".",
                 since);
     }
 

@@ -113,7 +113,7 @@ public record HolderElectionReporter(HolderElection decision) {
                     .reason("the copy on " + inTurn
                             + (inTurn.equals(holder.node())
                                     ? " is the preferred copy, and" + " is active"
-                                    : " stands in")));
+                                    : " is active in place of the preferred copy")));
         }
         return events.build();
     }

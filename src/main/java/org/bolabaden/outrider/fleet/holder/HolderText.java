@@ -3,7 +3,8 @@ package org.bolabaden.outrider.fleet.holder;
 /** Describes one holder for the operator. */
 record HolderText(HolderElection decision, ClaimHolderRecord holder) {
     static final String OUTVOTED = "the unreachable nodes may have activated another copy";
-    static final String WAITS = "this node asks the others which copy has the data, for "
+    static final String WAITS = "this node has just started, and waits for the others to report which copy"
+            + " is active, for "
             + HolderLedger.LONGEST_WAIT.toSeconds() + " s at most";
 
     /** Returns the name of the service, or of the host. */
@@ -40,9 +41,9 @@ record HolderText(HolderElection decision, ClaimHolderRecord holder) {
             case HOLDS -> holder.id() + " has " + what;
             case REMOVED ->
                 holder.id() + " had " + what
-                        + " and was removed, and a container that was refused does not take over by itself";
+                        + " and was removed; to protect the data, a refused copy does not take over automatically";
             case FORGOTTEN ->
-                holder.id() + " was forgotten, and " + what
+                holder.id() + " was released by 'outrider forget', and " + what
                         + " is reassigned as soon as exactly one container claims it";
             case UNDECIDED -> WAITS;
         };

@@ -87,7 +87,8 @@ public record NameOwners(Registry files, DeadAndRenamedNodes nodes) {
                 .map(other -> RejectedClaim.of(
                         claim,
                         Kind.NODE_NAME,
-                        host + " has the name of the node " + other + " in it; choose another host name, or assign"
+                        host + " is reserved for the node " + other
+                                + ", whose name it contains; choose another host name, or assign"
                                 + " it to a node in services.yaml: " + RejectedClaim.owner(claim)));
     }
 

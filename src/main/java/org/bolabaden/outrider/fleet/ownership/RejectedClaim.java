@@ -38,7 +38,7 @@ public record RejectedClaim(Claim claim, Kind kind, Optional<Claim> holder, Stri
         return of(
                 claim,
                 Kind.GUARDED,
-                claim.description() + " is open to all, and " + holder + " had " + claim.host()
+                claim.description() + " has no access control, but " + holder + " had " + claim.host()
                         + " first, with an IP allowlist or client certificates: give one of them"
                         + " another host name, or assign it to a node in services.yaml: " + owner(claim));
     }

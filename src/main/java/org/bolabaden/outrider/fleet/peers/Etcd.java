@@ -198,7 +198,7 @@ final class Etcd {
         return VertxHttpClient.body(response, LARGEST_ANSWER)
                 .compose(body -> body.length() < LARGEST_ANSWER
                         ? Future.succeededFuture(body)
-                        : Future.failedFuture("answers without end"));
+                        : Future.failedFuture("the response is too large"));
     }
 
     private static String reason(Buffer body) {

@@ -43,14 +43,15 @@ record MembershipCauses(MemberList roster, Peers fleet, Instant now) {
                         node,
                         "the removed node " + node + " still runs",
                         returns(node, call.said()),
-                        "Run there: " + UNINSTALL + ". To add it again: 'sudo outrider node add'. If the machine"
+                        "On that node, run " + UNINSTALL + ". To add it again: 'sudo outrider node add'. If"
+                                + " the machine"
                                 + " is not yours any more, rotate the fleet's secrets.");
             case UNLISTED ->
                 lasting && call.said().edition().isPresent()
                         ? cause(
                                 CauseKind.UNLISTED,
                                 node,
-                                node + " lists this node, and is not listed here",
+                                node + " treats this node as a peer, but is not in this node's list of nodes",
                                 "its Outrider connects from " + call.said().source()
                                         + ", and is denied certificate keys and services.yaml",
                                 "Add it under nodes: in services.yaml on this node, or stop its Outrider.")

@@ -237,7 +237,7 @@ public record NodeReportJson(
         try {
             JsonNode root = JsonTrees.parse(bytes);
             if (!root.hasNonNull("node")) {
-                throw new IllegalArgumentException("it names no node");
+                throw new IllegalArgumentException("the report has no node name");
             }
             for (String list : BOUNDED) {
                 if (root.at(list).size() > MAX) {

@@ -114,7 +114,7 @@ final class PeerClient implements AutoCloseable {
                 .compose(body -> body.length() < LARGEST
                         ? Future.succeededFuture(new Answer(
                                 response.request().connection(), response.statusCode(), response.headers(), body))
-                        : Future.failedFuture("answers without end"));
+                        : Future.failedFuture("the response is too large"));
     }
 
     private Future<HttpClient> current() {

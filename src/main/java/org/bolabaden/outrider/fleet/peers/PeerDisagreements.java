@@ -154,8 +154,8 @@ public record PeerDisagreements(Map<Topic, Since> open) {
         if (!peer.registry().equals(own.registry())) {
             found.put(
                     new Registries(peer.node()),
-                    "this node serves version " + own.registry() + " of services.yaml since " + own.loaded() + ", "
-                            + peer.node() + " version " + peer.registry() + " since " + peer.loaded());
+                    "this node has used version " + own.registry() + " of services.yaml since " + own.loaded() + ", "
+                            + peer.node() + " has used version " + peer.registry() + " since " + peer.loaded());
             return;
         }
         if (own.notUp().equals(peer.notUp())) {
@@ -201,13 +201,15 @@ public record PeerDisagreements(Map<Topic, Since> open) {
         return switch (topic) {
             case Verdicts verdicts ->
                 Event.info("peers_agree")
-                        .reason(topic.peer() + " and this node see the backends on " + verdicts.on()
-                                + " alike, or one of" + " them does not answer")
+                        .reason(topic.peer() + " and this node no longer report different health for the"
+                                + " backends on " + verdicts.on()
+                                + " (they agree, or the peer has stopped answering)")
                         .took(lasted);
             case Registries registries ->
                 Event.info("registry_in_step")
                         .reason(topic.peer()
-                                + " and this node serve the same services.yaml, or one of them does not answer")
+                                + " and this node no longer report different versions of services.yaml"
+                                + " (they match, or the peer has stopped answering)")
                         .took(lasted);
         };
     }

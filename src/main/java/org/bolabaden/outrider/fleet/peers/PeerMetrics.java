@@ -38,7 +38,7 @@ record PeerMetrics(
                 this::inStep);
         meters.gauges(
                 "outrider.peer.disagreements",
-                "Nodes on whose backends' health the peer and this node persistently disagree.",
+                "Number of nodes with backends whose health this node and the peer persistently disagree about.",
                 () -> each(Peer::up, this::disagreements));
         meters.gauge(
                 "outrider.peer.store.up",

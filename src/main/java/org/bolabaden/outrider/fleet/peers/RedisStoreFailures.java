@@ -35,11 +35,12 @@ final class RedisStoreFailures {
         String remedy =
                 switch (failure instanceof RedisRefusedException refused ? refused.code() : "") {
                     case "MOVED", "CROSSSLOT" ->
-                        "in a cluster all keys need one tag: set prefix: \"{outrider}:\" on all nodes";
+                        "Redis Cluster needs the same hash tag on all keys, so set prefix: \"{outrider}:\""
+                                + " on all nodes";
                     case "WRONGPASS", "NOAUTH" -> "correct user and password_file in peers.redis";
                     case "NOPERM" -> "give the Redis user access to the prefix's keys and channel";
                     case "OOM" -> "raise its maxmemory";
-                    case "READONLY" -> "name the primary in peers.redis";
+                    case "READONLY" -> "this is a replica, so name the primary in peers.redis";
                     // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
                     // hangs up.
                     default ->

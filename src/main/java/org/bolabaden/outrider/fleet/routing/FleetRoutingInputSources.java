@@ -234,7 +234,7 @@ final class FleetRoutingInputSources implements AutoCloseable {
         } catch (IOException failed) {
             relayFault = Optional.of("this node cannot answer the other nodes' HTTP-01 challenges: "
                     + failed.getMessage()
-                    + "; expected Outrider to be able to listen at the address of api.listen");
+                    + "; check that Outrider can listen at the address of api.listen");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -250,7 +250,8 @@ final class FleetRoutingInputSources implements AutoCloseable {
         return Stream.concat(
                         relayFault.stream(),
                         copy.stream()
-                                .map(why -> "there is no PROXY hop, since HAProxy cannot be given the CAs of the nodes'"
+                                .map(why -> "requests cannot be forwarded to other nodes with the PROXY"
+                                        + " protocol, because HAProxy cannot be given the CAs of the nodes'"
                                         + " certificates: " + why))
                 .toList();
     }

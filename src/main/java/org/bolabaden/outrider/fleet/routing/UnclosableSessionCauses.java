@@ -46,7 +46,9 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
                         .findFirst()
                         .map(
                                 _ ->
-                                        "Outrider can end them only on the PROXY hop, which needs builtin:haproxy-tcp, haproxy.socket and all nodes in proxyProtocol.trustedIPs");
+                                        "Outrider can close them only if HAProxy forwards them with the"
+                                                + " PROXY protocol, which needs builtin:haproxy-tcp,"
+                                                + " haproxy.socket and all nodes in proxyProtocol.trustedIPs");
         };
     }
 
@@ -69,7 +71,7 @@ record UnclosableSessionCauses(Configuration running, PassthroughRouting passed,
                 (tcp ? "connections to " : "WebSockets of ") + place.host() + " at this node can outlast a failover",
                 "",
                 why,
-                "Restart the former copy after a failover"
+                "Restart the previously active copy after a failover"
                         + (tcp
                                 ? ", or give it a port with the label outrider.tcp."
                                 : place.isByOwnLabel() ? ", or give it a router with Traefik's labels." : "."),

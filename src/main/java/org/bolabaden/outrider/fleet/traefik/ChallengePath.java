@@ -185,7 +185,8 @@ public record ChallengePath(NodeSettings.Traefik traefik, TraefikConfig running,
         }
         return freeEntryPoint().isPresent() || ofMiddlewares() == Barrier.NONE
                 ? Optional.empty()
-                : plain().map(one -> "every challenge must pass " + String.join(", ", one.middlewares())
+                : plain().map(one -> "ACME challenges can be blocked by the middleware "
+                        + String.join(", ", one.middlewares())
                         + " at the entry point " + one.name()
                         + ": move that middleware to the HTTPS entry point, or to the routers");
     }

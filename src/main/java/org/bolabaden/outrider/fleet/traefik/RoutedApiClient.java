@@ -147,8 +147,8 @@ final class RoutedApiClient {
             }
             entryPoints.ignored();
             return new IOException(ignored.getMessage()
-                    + ", expected a file provider that watches its directory, and traefik.https_entrypoint"
-                    + " in watcher.yaml if the entry point is not among the default ones");
+                    + ". Check that a file provider watches that file's directory. If the entry point is"
+                    + " not a default one, set traefik.https_entrypoint in watcher.yaml");
         }
         entryPoints.absent();
         return failures.getFirst();
@@ -156,7 +156,7 @@ final class RoutedApiClient {
 
     private static String explain(List<Integer> statuses, IntFunction<String> refused) {
         if (statuses.contains(ApiRouterFile.API_OFF)) {
-            return ApiHealth.API_OFF + ", expected 'api: {}' in its settings";
+            return ApiHealth.API_OFF + "; add 'api: {}' to its static configuration";
         }
         return statuses.contains(ApiRouterFile.NOT_LOCAL)
                 ? "Traefik sees Outrider's requests coming from an address that is not this machine's"

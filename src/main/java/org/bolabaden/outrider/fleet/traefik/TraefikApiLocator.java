@@ -123,7 +123,7 @@ final class TraefikApiLocator {
                                 refused),
                         reading);
             } catch (IOException failed) {
-                faults.add("through Outrider's own router: " + failed.getMessage());
+                faults.add("through Outrider's own router to the API: " + failed.getMessage());
                 silent = TraefikApi.isSilence(failed);
                 timedOut |= failed instanceof SocketTimeoutException;
             }

@@ -177,7 +177,7 @@ final class TraefikHttp {
                 throw new IOException("the answer is larger than " + MAX + " bytes");
             }
             if (end.hasPassed()) {
-                throw new IOException("the answer takes too long");
+                throw new IOException("the response timed out");
             }
             out.write(piece, 0, read);
         }

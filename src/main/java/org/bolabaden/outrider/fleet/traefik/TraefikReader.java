@@ -102,7 +102,7 @@ final class TraefikReader {
         String why = String.valueOf(failed.getMessage());
         if (failed.timedOut() && health.isSlow()) {
             health.answered();
-            health.failed("Traefik is slow: its API does not answer in time, so that new routers from labels"
+            health.failed("Traefik is slow: its API does not answer in time, so new routers from labels"
                     + " are seen late, and the last known routers are used; give Traefik more CPU");
             return;
         }
@@ -113,9 +113,11 @@ final class TraefikReader {
         }
         if (required && !isPending()) {
             health.failed(
-                    "Traefik's API cannot be read, so that new routers from labels are not seen, and the last known routers are used: "
-                            + why + "; " + (discovery ? "discovery.traefik" : "traefik.api")
-                            + " in watcher.yaml names an address where the API answers without authentication");
+                    "Traefik's API cannot be read, so Outrider keeps the last known routers and does not"
+                            + " see new ones. Tried "
+                            + why + ". To use a different address, set "
+                            + (discovery ? "discovery.traefik" : "traefik.api")
+                            + " in watcher.yaml to a URL where the API answers without authentication");
         }
     }
 

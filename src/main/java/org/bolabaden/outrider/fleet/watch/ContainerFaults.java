@@ -65,7 +65,8 @@ record ContainerFaults(ContainerSymptom symptom, List<Container> running) {
                 "Read the container's log: 'docker logs "
                         + container().map(Container::place).orElse("CONTAINER") + "'.";
             case ONE_REPLICA ->
-                "Read 'docker compose logs', and restart the container that fails. Traefik leaves it out by itself if the service has a healthcheck in its Compose file.";
+                "Read 'docker compose logs', and restart the container that fails. Traefik skips a failing"
+                        + " container automatically if the service has a healthcheck in its Compose file.";
             case UNREACHABLE -> ofNetwork();
             case NO_ANSWER ->
                 "If the application speaks HTTPS or gRPC at that port, set " + key("server.scheme")

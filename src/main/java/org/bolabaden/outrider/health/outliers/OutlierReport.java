@@ -111,7 +111,8 @@ record OutlierReport(
                         ? "the other copies serve its traffic"
                         : "it gets a small share of the traffic to test its recovery",
                 backend.endpoint() + ": its check passes, but " + suspicion.evidence(),
-                "Look at that backend's log, at what it depends on, such as a database or an auth server, and at the network to it. It returns by itself.",
+                "Look at that backend's log, at what it depends on, such as a database or an auth server,"
+                        + " and at the network to it. It gets its traffic back automatically once it recovers.",
                 now,
                 new Cause.About(
                         Optional.empty(),

@@ -310,7 +310,8 @@ public final class OutlierStage implements Stage, CauseSource {
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",
-                "1 while the backend is out or on trial because it failed clients' requests and another copy did not.",
+                "1 while the backend is ejected, or gets only test traffic, because it failed clients'"
+                        + " requests and another copy did not.",
                 () -> report.ejected().keySet().stream()
                         .collect(Collectors.toMap(
                                 backend -> Tags.of(

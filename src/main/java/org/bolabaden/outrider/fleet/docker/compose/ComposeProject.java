@@ -136,6 +136,6 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
         return own.isEmpty() || active.contains("*") || own.stream().anyMatch(active::contains)
                 ? Optional.empty()
                 : Optional.of("it runs only in the profile " + String.join(" or ", own)
-                        + ": name that in COMPOSE_PROFILES to import it");
+                        + ": add the profile to COMPOSE_PROFILES to import it");
     }
 }

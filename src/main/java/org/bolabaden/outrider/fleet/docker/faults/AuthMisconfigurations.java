@@ -194,7 +194,7 @@ final class AuthMisconfigurations {
                         "hash " + login.name(),
                         "no password can match a user of the auth middleware " + login.name(),
                         "the labels of " + one.container().place()
-                                + " give that user no complete bcrypt, MD5 or SHA-1 hash",
+                                + " list a user without a complete bcrypt, MD5 or SHA-1 hash",
                         "Generate the entry with 'htpasswd -nB USER'. Double each $ in a Compose file, and"
                                 + " nowhere else."));
     }

@@ -65,8 +65,9 @@ public record AuthServerAdvice(List<Container> running, TraefikConfig traefik, O
             return Optional.empty();
         }
         if (isTraefikInDockersNetwork()) {
-            return server.map(one -> "Traefik finds " + name
-                    + " only in a network that both have joined. Compare their 'networks:', and check that the auth"
+            return server.map(one -> "Traefik can resolve " + name
+                    + " only if both containers share a Docker network. Compare their 'networks:', and"
+                    + " check that the auth"
                     + " server listens at port "
                     + port + ".");
         }
@@ -129,7 +130,7 @@ public record AuthServerAdvice(List<Container> running, TraefikConfig traefik, O
                 : "In the address of " + login.name() + ", replace " + address.group("server") + " by " + server;
         return edit + ", and run 'docker compose up -d'."
                 + (address.group("scheme").equals("https")
-                        ? " The auth server's certificate must have that address."
+                        ? " The auth server's certificate must be valid for the new address."
                         : "");
     }
 }

@@ -186,7 +186,7 @@ public final class ContainerConflictResolver {
                 named.put(offer.name(), pool);
             }
         } else if (isWritten(offer.name())) {
-            refuse(pool, "services.yaml has a service of that name; expected another name, or no label");
+            refuse(pool, "services.yaml has a service of that name; rename one of the two, or remove the label");
         } else if (ports.containsKey(offer.port())) {
             refuse(
                     pool,

@@ -28,7 +28,8 @@ public record PeerContainers(Map<NodeName, List<PublishedService>> said) {
                                 service.name(),
                                 String.join(", ", service.unknownKeys()),
                                 node.getKey()
-                                        + " offers it with a key that this release does not know; upgrade this node")))
+                                        + " reports this service with a setting that this release does not"
+                                        + " know; upgrade this node")))
                 .toList();
     }
 }

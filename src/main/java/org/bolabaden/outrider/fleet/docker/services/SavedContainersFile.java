@@ -34,7 +34,7 @@ public record SavedContainersFile(Map<NodeName, List<PublishedService>> services
 
     /** Why a port is not bound. */
     public static final String PORT_TAKEN =
-            "another program listens there on this node, expected a port that is free on each node";
+            "another program listens there on this node; choose a port that is free on every node";
 
     private static final String NAME = "containers.json";
     private static final StateFile<Stored> FILE = StateFile.of(Stored.class, "containers");

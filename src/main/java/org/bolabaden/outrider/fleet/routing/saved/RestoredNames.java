@@ -46,7 +46,8 @@ public final class RestoredNames {
             SavedRouting peer = new RoutingFiles(stateDirectory.resolve(OF_A_PEER), _ -> {}).last();
             SavedRouting newest = knows(peer, self) ? peer : backup;
             List<MissingName> names = List.copyOf(namesOf(self, newest, now).values());
-            new StateWriter(events, "the sites that the restore has not brought back are forgotten").write(() -> {
+            new StateWriter(events, "sites that are still missing after the restore will not be reported as"
+                    + " down").write(() -> {
                 GoneNamesFile.write(
                         stateDirectory,
                         new GoneNameLedger(Map.of(self, names), newest.gone().forgotten()));

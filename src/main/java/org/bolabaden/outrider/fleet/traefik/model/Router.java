@@ -118,7 +118,7 @@ public record Router(
         String errors = String.join("; ", definition.at("error").texts());
         // An error about a rule may quote a single value of it, which RuleRedactor would not recognise.
         if (ABOUT_A_RULE.matcher(errors).find() && !RuleRedactor.of(ruleText()).equals(ruleText())) {
-            return "its rule is wrong";
+            return "its rule is invalid";
         }
         return QUOTED_LOGIN.matcher(errors).replaceFirst("$1");
     }
