@@ -42,7 +42,7 @@ final class ReadFallbackToPrimary {
     }
 
     private static ServerPlan serving(ServerPlan server) {
-        String why = "the primary, answers reads because no replica can; " + server.reason();
+        String why = "it is the primary, and serves reads because no replica can; " + server.reason();
         return server.overruled(
                 ServerRule.PRIMARY_READS, Admin.READY, why, ServerApplyOptions.of(Order.SERVE_AS_IF_UP));
     }

@@ -60,7 +60,7 @@ class EdgeCertificateIT {
             renew(certificate, authority.issueFor(-85, 5, NAME));
             awaitRecords(zone, OWN, OTHER);
             assertThat(Artefact.runIn(directory, "status").out())
-                    .contains("The certificate for " + NAME + " ends in 4 days");
+                    .contains("The certificate for " + NAME + " expires in 4 days");
             Artefact.Ended listed = Artefact.runIn(directory, "certificates");
             assertThat(listed.out()).contains("This node's proxy presents:", NAME + ": valid until");
             assertThat(listed.exit()).isEqualTo(1);

@@ -149,7 +149,7 @@ class HealthEventReporterTest {
 
         assertThat(told())
                 .containsExactly(
-                        "WARN panic 0 of 1; those that are down serve as if they were up",
+                        "WARN panic 0 of 1; in panic mode, backends that are down get traffic as if they were up",
                         "INFO panic_ended muted: maintenance; health check results apply again");
         assertThat(events).extracting(Event::level).containsExactly(Level.WARN, Level.INFO);
     }

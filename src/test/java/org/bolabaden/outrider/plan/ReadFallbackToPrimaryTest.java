@@ -59,7 +59,7 @@ class ReadFallbackToPrimaryTest {
             assertThat(situation.service("site-ro").servers().getFirst().is(Order.SERVE_AS_IF_UP))
                     .isTrue();
             assertThat(situation.service("site-ro").servers().getFirst().reason())
-                    .startsWith("the primary, answers reads because no replica can; down");
+                    .startsWith("it is the primary, and serves reads because no replica can; down");
         }
     }
 

@@ -29,10 +29,10 @@ public final class RedisPools {
                 .filter(service -> isPool(service) && (hasName(service) || hasPort(service)))
                 .filter(service -> service.backends().stream()
                         .allMatch(backend -> redisCheck(backend).isEmpty()))
-                .map(service -> "tcp." + service.name() + ": looks like Redis, and all its backends get sessions, so"
-                        + " that writes fail if one is a replica; expected 'primary: "
-                        + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or sentinel,"
-                        + " or for independent servers 'check: {type: redis}'")
+                .map(service -> "tcp." + service.name() + ": looks like Redis, but all its backends get"
+                        + " sessions, so writes fail if one is a replica; expected 'primary: "
+                        + nameOf(service.backends().getFirst(), service) + "' with your primary's name, or"
+                        + " a 'sentinel:' section; if the servers are independent, set 'check: {type: redis}'")
                 .toList();
     }
 

@@ -43,7 +43,8 @@ public final class PrimaryEvents {
         if (step.before().contested().isEmpty()) {
             after.contested()
                     .ifPresent(why -> events.add(
-                            Event.warn("primary_contested").service(service).reason(why + "; nothing changes")));
+                            Event.warn("primary_contested").service(service).reason(why + "; Outrider does"
+                                    + " not switch the primary until only one does")));
         }
         return events;
     }

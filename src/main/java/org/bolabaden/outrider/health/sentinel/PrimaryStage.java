@@ -172,7 +172,8 @@ public final class PrimaryStage implements Stage, CauseSource {
         if (!tracker.snapshot().memory().services().containsKey(service)) {
             return false;
         }
-        events.emit(Event.info("primary_forgotten").service(service).reason("an operator asked for it"));
+        events.emit(Event.info("primary_forgotten").service(service).reason("an operator told Outrider to"
+                + " forget the saved primary"));
         tracker.forget(service, clock.instant());
         publish();
         return true;

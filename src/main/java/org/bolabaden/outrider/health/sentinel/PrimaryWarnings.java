@@ -82,7 +82,7 @@ public final class PrimaryWarnings {
     private static Event notFollowed(ServiceName service, FailoverDecision.Keep keep) {
         return Event.error("primary_not_followed")
                 .service(service)
-                .reason(keep.reason() + "; to follow the sentinels all the same, run 'outrider forget-primary "
+                .reason(keep.reason() + "; to follow the sentinels anyway, run 'outrider forget-primary "
                         + service + "' on each node");
     }
 
@@ -136,7 +136,8 @@ public final class PrimaryWarnings {
         return Optional.of(Event.info("min_replicas_unset")
                 .service(service)
                 .backend(detector.offeredAt().orElseThrow())
-                .reason("a partitioned primary accepts writes that will be lost: set min-replicas-to-write"
+                .reason("during a network partition, the primary would accept writes that will be lost: set"
+                        + " min-replicas-to-write"
                         + " 1 and min-replicas-max-lag 2 on every Redis of " + service));
     }
 }

@@ -24,7 +24,8 @@ record BackendVerdictRules(
         BackendHealth before, State next, FlapPenalty flap, ProbeResult result, BackendHealth.Rules rules) {
     private static final String FORBIDDEN =
             "its name leads to this node's own loopback, which services.yaml may not use here:"
-                    + " give the node an address in nodes:, or see registry_may in watcher.yaml";
+                    + " give the node an address under 'nodes:', or set 'use_loopback: true' under"
+                    + " registry_may in watcher.yaml";
 
     private static final Map<FailureReason, String> ABSENCES = Map.of(
             FailureReason.PRIMARY_IN_READ_POOL,
@@ -64,7 +65,7 @@ record BackendVerdictRules(
                 return verdict(
                         status,
                         now,
-                        "its health checks keep failing, now: " + failure(),
+                        "its health checks keep failing, with a new error: " + failure(),
                         was.rule(),
                         was.evidence().checks());
             }
@@ -96,7 +97,8 @@ record BackendVerdictRules(
     }
 
     private BackendVerdict confirmed(BackendVerdict was, Instant now) {
-        String served = was.rule() == DecidingRule.NEVER_PASSED ? "it served before" : was.reason();
+        String served = was.rule() == DecidingRule.NEVER_PASSED ? "it was kept in service despite failing"
+                + " checks" : was.reason();
         return verdict(was.status(), now, served + ", and a check has passed since", DecidingRule.FIRST_CHECK, 1);
     }
 
@@ -162,9 +164,9 @@ record BackendVerdictRules(
     }
 
     private String held(Instant now) {
-        return "its checks pass, but it is flapping (" + penalty(now) + "): trusted again"
+        return "its checks pass, but it is flapping (" + penalty(now) + "): it returns to service"
                 + rules.flap()
-                        .map(damping -> " below " + damping.reuse() + ", in "
+                        .map(damping -> " when the penalty is below " + damping.reuse() + ", in "
                                 + seconds(flap.until(damping.reuse(), now)) + " if it stays up")
                         .orElse("");
     }

@@ -122,7 +122,7 @@ final class BusyBackendDetector {
                         result,
                         now,
                         DecidingRule.NEEDED,
-                        "a check passed, and the other backends are busy");
+                        "back in service after one passed check, because the other backends are busy");
             }
         }
         if (before.state() instanceof State.Busy != after.state() instanceof State.Busy) {

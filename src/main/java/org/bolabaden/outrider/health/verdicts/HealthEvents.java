@@ -55,7 +55,7 @@ public final class HealthEvents {
                         .service(id.service())
                         .backend(id.endpoint())
                         .change(last.word(), Status.ABSENT.word())
-                        .reason("this copy is no longer offered"));
+                        .reason("its node no longer advertises this copy of the service"));
     }
 
     /** Forgets backends that are no longer listed. */

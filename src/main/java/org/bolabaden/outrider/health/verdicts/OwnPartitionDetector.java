@@ -110,8 +110,9 @@ final class OwnPartitionDetector {
         List<String> witnesses = reachability.witnesses();
         if (hosts.size() == 1 && witnesses.isEmpty()) {
             return hosts.iterator().next()
-                    + " does not answer, and there is no other host to ask: it may be dead, or this node isolated;"
-                    + " its backends keep their state, because no backend would be left otherwise. Set"
+                    + " does not answer, and there is no other host to ask, so either it is down or this"
+                    + " node is isolated. Its backends keep their state, because no backend would be left"
+                    + " otherwise. Set"
                     + " health_checks.isolation.witnesses to detect a network partition";
         }
         String asked =

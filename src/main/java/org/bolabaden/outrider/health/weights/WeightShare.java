@@ -8,7 +8,7 @@ import org.bolabaden.outrider.config.registry.values.Percent;
  * @param why the evidence, such as {@code slow: 260 ms, the others 52 ms}
  */
 public record WeightShare(Percent percent, String why) {
-    static final String RETURNING = "its weight returns step by step";
+    static final String RETURNING = "its weight is being restored gradually";
 
     /** Returns true if the server is no longer slow or failing. */
     public boolean isReturning() {

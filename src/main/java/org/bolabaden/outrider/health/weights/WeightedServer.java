@@ -163,7 +163,7 @@ final class WeightedServer {
     private String why(ServerCost cost, Optional<String> suspicion) {
         if (cost.isMostlyFailures()) {
             return suspicion
-                    .map(evidence -> "on trial for ejection, because " + evidence)
+                    .map(evidence -> "on trial, and may be ejected as an outlier, because " + evidence)
                     .orElseGet(() -> failuresBeside(cost.peers()));
         }
         return slow && cost.deserved() < 1

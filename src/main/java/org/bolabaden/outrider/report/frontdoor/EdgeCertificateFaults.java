@@ -40,8 +40,8 @@ final class EdgeCertificateFaults {
         return new CertificateFault(
                 subject(certificate),
                 "The certificate for " + certificate.names().names().getFirst()
-                        + (over ? " has expired" : " ends " + left),
-                "this node's proxy shows this certificate, which "
+                        + (over ? " has expired" : " expires " + left),
+                "this node's proxy serves this certificate, which "
                         + (over ? "has expired" : "should have been renewed by now"),
                 "See 'outrider certificates' for why it was not renewed, or Traefik's log if Traefik requested it.");
     }
@@ -49,8 +49,9 @@ final class EdgeCertificateFaults {
     private static CertificateFault ignored(String name) {
         return new CertificateFault(
                 "edge",
-                "The proxy does not show the certificate for " + name,
+                "The proxy does not serve the certificate for " + name,
                 "Outrider supplied a valid certificate, but the proxy serves a different one",
-                "See that the proxy's user can read the keys (docs/reference/templates.md), and that no certificate of your own has that name.");
+                "Check that the proxy's user can read the keys (docs/reference/templates.md), and that no"
+                        + " certificate of your own has that name.");
     }
 }

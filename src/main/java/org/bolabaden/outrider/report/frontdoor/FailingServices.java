@@ -40,7 +40,7 @@ final class FailingServices {
         changes.ended()
                 .forEach(name -> emit(
                         Event.info("site_recovered")
-                                .reason("clients' requests no longer fail at backends whose checks pass"),
+                                .reason("clients no longer get errors from backends that pass their health checks"),
                         name,
                         plan));
     }

@@ -253,7 +253,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         for (String service : changes.ended()) {
             events.emit(Event.info("front_door_recovered")
                     .service(service)
-                    .reason("this node's proxy no longer has that problem"));
+                    .reason("the problem that front_door_failed reported for this service is over"));
         }
     }
 

@@ -22,7 +22,8 @@ final class HandshakeFaults {
 
     private static final int LONGEST_NAME = 120;
     private static final String BEHIND_A_CDN =
-            " If a CDN or a tunnel hides it from clients, set health_checks.front_door to {certificates: off}.";
+            " If a CDN or a tunnel hides this certificate from clients, set health_checks.front_door to"
+                    + " {certificates: off}.";
 
     private HandshakeFaults() {}
 
@@ -87,8 +88,8 @@ final class HandshakeFaults {
                 "an untrusted certificate",
                 "the certificate that " + proxy + " shows is signed by "
                         + quoted(leaf.getIssuerX500Principal().getName()) + ", which is not a known CA",
-                "Give " + proxy + " the whole chain of a public CA. If your clients trust"
-                        + " this one, name it in health_checks.front_door.ca_file." + BEHIND_A_CDN,
+                "Give " + proxy + " the whole chain of a public CA. If your clients trust the current CA,"
+                        + " add it to health_checks.front_door.ca_file." + BEHIND_A_CDN,
                 false));
     }
 

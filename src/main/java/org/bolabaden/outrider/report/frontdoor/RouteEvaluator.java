@@ -141,7 +141,7 @@ record RouteEvaluator(
                         .with(
                                 lost ? Result.FAILED : Result.UNVERIFIED,
                                 RequestPathStep.ROUTER,
-                                seen + ", but the service's backend in HAProxy has had no request",
+                                seen + ", but HAProxy counts no served request at the service's backend",
                                 lost ? SiteProbeAdvice.ofFailure(way) : SiteProbeAdvice.toVerify(way, last.answer()));
     }
 

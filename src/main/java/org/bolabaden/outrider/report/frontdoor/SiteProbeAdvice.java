@@ -12,7 +12,8 @@ final class SiteProbeAdvice {
     static String ofFailure(ProxyRoute way) {
         if (way.is(ProxyRoute.Trait.HAND_WRITTEN)) {
             return "This route worked before, so look at the last change to haproxy.cfg, and at the"
-                    + " servers' logs. If the service has moved on purpose, its next request clears this.";
+                    + " servers' logs. If the service has moved on purpose, its next client request clears"
+                    + " this warning.";
         }
         return "Read the logs of " + way.proxy() + " and of the application, and test each address in the"
                 + " request path from "
@@ -54,7 +55,8 @@ final class SiteProbeAdvice {
             return "The next client request verifies the route. To have Outrider probe it, set 'hosts: [NAME]'"
                     + " in services.yaml to the name that clients use.";
         }
-        return "If clients get this too, read the application's log. Otherwise name a page that works, by the label 'outrider.check=/PAGE'"
+        return "If clients get the same response, read the application's log. Otherwise name a page that"
+                + " works, by the label 'outrider.check=/PAGE'"
                 + " or by 'check: {path: /PAGE}' in services.yaml. 'outrider.check=off' disables the probes.";
     }
 }

@@ -142,7 +142,7 @@ final class SiteProbeClient {
         } catch (SocketTimeoutException open) {
             // Most servers wait for the client's first word.
         }
-        return Reply.without(Kind.ANSWERED, "is taken");
+        return Reply.without(Kind.ANSWERED, "is accepted");
     }
 
     private static Socket secured(Socket plain, String host) throws IOException {

@@ -68,7 +68,7 @@ class BackendVerdictRulesTest {
         BackendHealth first = failed(unknown(), Kind.TLS, 1, PLAIN);
         BackendHealth later = failed(first, Kind.REFUSED, 5, PLAIN);
 
-        assertThat(later.verdict().reason()).isEqualTo("its health checks keep failing, now: refused");
+        assertThat(later.verdict().reason()).isEqualTo("its health checks keep failing, with a new error: refused");
         assertThat(later.verdict().evidence().lastFailure()).contains(new FailureReason(Kind.REFUSED));
         assertThat(later.verdict().since()).isEqualTo(at(1));
         assertThat(failed(later, Kind.REFUSED, 9, PLAIN).verdict()).isSameAs(later.verdict());
@@ -143,7 +143,8 @@ class BackendVerdictRulesTest {
         assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
         assertThat(verdict.evidence().heldDownSince()).contains(START);
         assertThat(verdict.reason())
-                .isEqualTo("its checks pass, but it is flapping (flap penalty 4000 of 4000): trusted again below"
+                .isEqualTo("its checks pass, but it is flapping (flap penalty 4000 of 4000): it returns to"
+                        + " service when the penalty is below"
                         + " 1500, in 128 s if it stays up");
     }
 

@@ -95,7 +95,7 @@ class HealthEventsTest {
         assertThat(told.getLast().level()).isEqualTo(Level.WARN);
         assertThat(told.getLast().reason().orElseThrow())
                 .startsWith("its checks pass, but it is flapping (flap penalty ")
-                .contains("trusted again below 1500, in ");
+                .contains("when the penalty is below 1500, in ");
 
         now = now.plus(Duration.ofSeconds(130));
         checks(1, true);

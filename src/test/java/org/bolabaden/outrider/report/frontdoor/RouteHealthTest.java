@@ -324,7 +324,7 @@ class RouteHealthTest {
     })
     void aPortFailsWhileNewClientsGetNothingFromAServerThatUsedToAnswer(
             String server, int sentBefore, int sends, int newSessions, Result expected) {
-        SiteProbeResult taken = SiteProbeResult.without(Kind.ANSWERED, "is taken");
+        SiteProbeResult taken = SiteProbeResult.without(Kind.ANSWERED, "is accepted");
         record = new RouteHealth(
                 ProxyRoute.pending(VerdictInput.HAPROXY, "db", "").asking(SiteProbe.connection(PAGE.address())), now);
 

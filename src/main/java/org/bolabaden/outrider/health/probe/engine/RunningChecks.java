@@ -38,7 +38,8 @@ final class RunningChecks {
         int budget = DescriptorBudget.ofThisProcess();
         this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
         this.fewDescriptors = budget < maxConcurrent
-                ? Optional.of("the limit of open files leaves room for " + budget + " checks at once, and more are due")
+                ? Optional.of("health checks are delayed: the open-files limit (ulimit -n)"
+                        + " allows " + budget + " checks at once, and more are due")
                 : Optional.empty();
         this.loop = loop;
         this.deadlines = deadlines;
@@ -125,7 +126,7 @@ final class RunningChecks {
         long now = loop.now();
         if (ExternalCommand.overburdened(result)) {
             processes.refused(target, now);
-            limits.met("cannot start a process", now);
+            limits.met("health checks are delayed, because Outrider cannot start a process", now);
             return;
         }
         checks.report(target, execution.result(result, now));
@@ -194,7 +195,8 @@ final class RunningChecks {
     private void refused(ScheduledCheck target, IOException e) {
         long now = loop.now();
         sockets.refused(target, now);
-        limits.outOfDescriptors("cannot open a socket: " + e.getMessage(), now);
+        limits.outOfDescriptors("health checks are delayed, because Outrider cannot open a"
+                + " socket: " + e.getMessage(), now);
     }
 
     private void begun(TimedTask underWay, long opened) {

@@ -99,7 +99,7 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
         // With the old, higher epoch we would ignore their next failover.
         if (standing.epoch().after(named.epoch()) && !situation.unanimous(named)) {
             return new FailoverDecision.Keep("the sentinels name the primary at epoch " + named.epoch()
-                    + ", but Outrider already has epoch " + standing.epoch());
+                    + ", but Outrider has already seen the later epoch " + standing.epoch());
         }
         return new FailoverDecision.Confirm(named.epoch(), names(named));
     }

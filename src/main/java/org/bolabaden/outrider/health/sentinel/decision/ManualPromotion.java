@@ -33,7 +33,7 @@ record ManualPromotion(FailoverInput situation, Named named) {
             return Optional.of("it was replaced as the primary and lacks what was written since");
         }
         if (present.isPresent() && !hasGivenWay(present.get())) {
-            return Optional.of("the primary " + present.get() + " is neither gone nor a replica");
+            return Optional.of("the primary " + present.get() + " has neither gone down nor become a replica");
         }
         return agreed() ? Optional.empty() : Optional.of("the sentinels have not agreed on it for long enough");
     }

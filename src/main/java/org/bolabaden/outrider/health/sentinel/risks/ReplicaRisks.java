@@ -115,7 +115,7 @@ record ReplicaRisks(FailoverReadiness known, Endpoint primary) {
                 .map(by -> new FailoverRisk(
                                 "info " + replica,
                                 "the Sentinel at " + by + " would not promote the replica at " + replica,
-                                "it gets no answer to INFO there",
+                                "the replica does not answer that Sentinel's INFO command",
                                 "Let the Sentinels' user run INFO on that replica, and do not rename that command.")
                         .after(INFO_ROUNDS));
     }

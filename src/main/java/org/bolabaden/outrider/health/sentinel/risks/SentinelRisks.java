@@ -109,7 +109,8 @@ final class SentinelRisks {
                 .map(same -> new FailoverRisk(
                         "id " + same.getFirst(),
                         "the Sentinels at " + FailoverRisk.list(same) + " have the same id",
-                        "they count as one Sentinel; a copied sentinel.conf brings its 'sentinel myid' along",
+                        "they count as one Sentinel; this happens when sentinel.conf is copied with its"
+                                + " 'sentinel myid' line",
                         "Stop the Sentinel at " + same.getLast()
                                 + ", delete the line 'sentinel myid' from its sentinel.conf, and start it."
                                 + " If these addresses lead to one Sentinel, list only one in services.yaml."));

@@ -131,8 +131,8 @@ public final class PrimarySwitchover {
             String why = behind.get() + " does not have all writes of the primary " + old;
             if (!forced) {
                 throw new Failed(why + ", and the sentinels of " + watch.service()
-                        + " might promote it: wait until it has caught up, or stop it; with force the primary is moved"
-                        + " anyway");
+                        + " might promote it: wait until it has caught up, or stop it; a forced drain moves"
+                        + " the primary anyway");
             }
             warn(why + ", and the move is forced");
         }

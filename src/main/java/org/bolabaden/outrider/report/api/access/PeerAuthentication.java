@@ -30,7 +30,7 @@ public class PeerAuthentication {
     private static final String UNREADABLE =
             "the sidecar cannot read peers.token_file, so it refuses its peers' requests: look at its log";
     private static final String REMEDY =
-            "only the sidecars of the other nodes may read this, by the token of peers.token_file; to read it"
+            "only the sidecars of the other nodes may read this, using the token in peers.token_file; to read it"
                     + " by hand, send 'Authorization: Bearer TOKEN'";
 
     private final QueryableStages stages;
@@ -67,7 +67,7 @@ public class PeerAuthentication {
                     .filter(meant -> !meant.couldBe(self))
                     .ifPresent(meant -> {
                         throw new ForbiddenException("this is the sidecar of " + self + ", not of " + meant
-                                + ": correct peers.list on the node that asks");
+                                + ": correct peers.list on the node that sent this request");
                     });
         }
 

@@ -48,7 +48,8 @@ final class FailingCopies {
     /** A node that has ejected its copy passes the visitors on, so the other nodes' checks of that copy pass. */
     static Optional<String> ejection(BackendId backend, NodeReport owner) {
         return owner.ejected().contains(backend.service().value())
-                ? Optional.of(owner.node() + " has taken it out, because it fails requests that another copy serves")
+                ? Optional.of(owner.node() + " has ejected this copy, because requests fail there but"
+                        + " succeed at another copy")
                 : Optional.empty();
     }
 }

@@ -118,7 +118,7 @@ final class PassthroughServiceJson {
 
     private static String planReason(PassthroughCopies.Copy copy, boolean local) {
         if (copy.chosen() && copy.status() == BackendVerdict.Status.DOWN) {
-            return "this node's connections still go to it, but " + copy.why();
+            return "this node's connections still go to this copy, but " + copy.why();
         }
         if (copy.chosen()) {
             return (local ? "gets this node's connections" : "gets this node's connections, by TLS passthrough")

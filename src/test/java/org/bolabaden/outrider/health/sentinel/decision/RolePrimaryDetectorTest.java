@@ -262,7 +262,8 @@ class RolePrimaryDetectorTest {
         givenA();
         listing(B);
         assertThat(election.primary())
-                .isEqualTo(new Primary.Withheld(START, "node1:6379 was the primary, but is no longer listed"));
+                .isEqualTo(new Primary.Withheld(START, "node1:6379 was the primary, but is no longer a"
+                        + " backend of the service"));
 
         master(B);
 
