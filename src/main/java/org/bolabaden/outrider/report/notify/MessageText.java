@@ -26,7 +26,7 @@ final class MessageText {
         }
         List<MessageLine> items = message.items();
         if (items.isEmpty()) {
-            return message.node() + ": events were missed";
+            return message.node() + ": the alert queue overflowed";
         }
         MessageLine first = items.stream()
                 .filter(item -> item.level() != Event.Level.INFO)
@@ -63,7 +63,7 @@ final class MessageText {
                 .distinct()
                 .map(MessageText::oneLine)
                 .toList();
-        return sentence(List.of(first)) + (services.isEmpty() ? "" : "; more about " + NameListFormatter.of(services));
+        return sentence(List.of(first)) + (services.isEmpty() ? "" : "; other alerts or events for " + NameListFormatter.of(services));
     }
 
     /** Says what has happened to one item, or to several sites or nodes alike. */
@@ -85,11 +85,11 @@ final class MessageText {
             case OVER ->
                 alarm.isOutage()
                         ? NameListFormatter.are(names) + " back, after " + lasted
-                        : "over, after " + lasted + ": " + what;
+                        : "resolved after " + lasted + ": " + what;
             case FORGOTTEN ->
                 alarm.isOutage()
-                        ? NameListFormatter.are(names) + " no longer listed as down, after " + lasted
-                        : "forgotten, after " + lasted + ": " + what;
+                        ? NameListFormatter.are(names) + " removed or in maintenance (not recovered); alert closed after " + lasted
+                        : "alert closed without recovery after " + lasted + ": " + what;
             case BRIEF ->
                 NameListFormatter.are(names) + " back from a short outage"
                         + (first.times() > 1 ? " (" + first.times() + " times)" : "");
@@ -178,8 +178,8 @@ final class MessageText {
                 switch (item.kind()) {
                     case BAD, NEWS -> what;
                     case STILL -> "still " + what;
-                    case OVER -> what + " is over, after " + lasted;
-                    case FORGOTTEN -> what + " is forgotten, after " + lasted;
+                    case OVER -> what + " is resolved after " + lasted;
+                    case FORGOTTEN -> what + " alert closed without recovery after " + lasted;
                     case BRIEF -> what + " for " + lasted + ", resolved before the alert was sent";
                 };
         return item.times() > 1 ? said + " (" + item.times() + " times)" : said;

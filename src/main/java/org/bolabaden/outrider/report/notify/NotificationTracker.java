@@ -276,7 +276,7 @@ public final class NotificationTracker {
                 .map(Map.Entry::getKey)
                 .filter(unlisted)
                 .toList();
-        gone.forEach(subject -> closes(subject, at, Optional.of("no longer listed")));
+        gone.forEach(subject -> closes(subject, at, Optional.of("the service or backend was removed")));
         waitFrom(at);
     }
 

@@ -51,12 +51,12 @@ final class ConfigurationCauses {
                 CauseKind.DISTRIBUTION,
                 distribution.remoteError(),
                 "git fetch failed",
-                "Look at the repository, and at distribution.yaml.");
+                "Check that this node can access the Git repository named in distribution.yaml.");
         found.add(
                 CauseKind.EDITION,
                 stages.editions().fault(),
-                "services.yaml is not shared between the nodes",
-                "Fix that error. 'outrider peers' shows which nodes run another version.");
+                "services.yaml cannot be synchronised between the nodes",
+                "Fix that error. 'outrider peers' shows which nodes run another version of the file.");
         found.add(
                 CauseKind.CONFLICT,
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
@@ -158,7 +158,8 @@ final class ConfigurationCauses {
                 discovery.unserved().isEmpty()
                         ? "other nodes' containers do not see the client's address"
                         : "this node does not serve all names of the other nodes",
-                "'outrider discovered' lists the hops, and the names that are not served here.");
+                "'outrider discovered' shows how requests are forwarded to each node, and the host names that"
+                        + " are not served here.");
         add(
                 CauseKind.EDGE,
                 discovery.refused().stream().findFirst(),
@@ -168,7 +169,8 @@ final class ConfigurationCauses {
                 CauseKind.SHARED,
                 discovery.excused().stream().reduce((one, other) -> one + "; " + other),
                 "a host name shared between nodes may admit unauthorised clients through another node",
-                "Set up the PROXY hop, or list the middleware in discovery.harmless. 'outrider lint' shows how.");
+                "Forward between the nodes with the PROXY protocol, or list the middleware in discovery.harmless if"
+                        + " it ignores the client's address. 'outrider lint' shows how.");
     }
 
     /**

@@ -86,7 +86,7 @@ record DnsAdvice(QueryableStages stages, NodeName self) {
         if (automatic) {
             return "";
         }
-        return "DNS still sends clients there: "
+        return "DNS still sends clients to that node: "
                 + (silent ? "'outrider dns withdraw " + node + "'" : "draining the node") + " takes " + marked
                 + " out.";
     }

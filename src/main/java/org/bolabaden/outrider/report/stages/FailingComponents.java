@@ -58,7 +58,7 @@ public final class FailingComponents implements Stage, CauseSource {
                             "Check that its directory has free space, and is writable by Outrider's user."),
             "peer_store",
                     new Words(
-                            "the peers' store does not answer",
+                            "the nodes' shared store (Redis or etcd) does not answer",
                             "Start the store, or correct 'peers:' in watcher.yaml."));
 
     private final Supplier<Stream<Heartbeat>> threads;

@@ -29,7 +29,7 @@ record MissingCertificates(
         Supplier<Set<String>> served,
         Function<String, List<String>> stray) {
 
-    private static final String MORE = "'outrider certificates' shows each request.";
+    private static final String MORE = "'outrider certificates' shows each certificate request.";
 
     /**
      * Returns a fault for each name whose order fails, and for each name that is known to be without a good certificate.
@@ -118,8 +118,9 @@ record MissingCertificates(
                 RequestPathStep.CERTIFICATE,
                 "not_ordered",
                 "no certificate",
-                "the proxy shows its default certificate for the name, and Outrider requests none",
-                "Set certificates.email in watcher.yaml, or give Traefik a certificate. If it has a resolver of its own, see Traefik's log.",
+                "the proxy shows its default certificate for the name, and Outrider is not set up to request one",
+                "Set certificates.email in watcher.yaml, or give Traefik a certificate. If Traefik has its own"
+                        + " certificate resolver, see Traefik's log.",
                 false);
     }
 }

@@ -49,12 +49,12 @@ final class OutputCauses {
                 cause(
                         output,
                         "differs from the configuration that its proxy has loaded",
-                        "Have the proxy load the file.");
+                        "Reload the proxy to apply the file.");
             case HELD ->
                 cause(
                         output,
                         "has content that Outrider did not write",
-                        "'outrider render --diff' shows what would be lost.");
+                        "'outrider render --diff' shows what would be lost if Outrider overwrote the file.");
             case REJECTED ->
                 cause(
                         output,

@@ -27,7 +27,7 @@ record StaleDnsRecordAdvice(Set<String> ofNode, Set<String> ofOthers) {
         if (last && addresses.stream().noneMatch(StaleDnsRecordAdvice::isPublic)) {
             return "";
         }
-        return "DNS still sends clients there: take " + listed(addresses, this::isDead) + " out of the records of "
+        return "DNS still sends clients to that node: take " + listed(addresses, this::isDead) + " out of the records of "
                 + names(leading) + (last ? ", and put a running node's address in its place." : ".");
     }
 

@@ -102,7 +102,7 @@ record Headline(Condition condition, String text) {
             return new Headline(Condition.UNKNOWN, are(words, unknown) + " being checked");
         }
         if (!planned.isEmpty()) {
-            return new Headline(Condition.PLANNED, are(words, planned) + " out as planned");
+            return new Headline(Condition.PLANNED, are(words, planned) + " offline for planned maintenance");
         }
         if (!lacking.isEmpty()) {
             return new Headline(Condition.UNKNOWN, (trouble ? "" : "All checks pass; ") + unverified.sentence());

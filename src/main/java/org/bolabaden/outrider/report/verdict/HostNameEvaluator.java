@@ -159,7 +159,8 @@ final class HostNameEvaluator {
                 row.host(),
                 Result.UNVERIFIED,
                 RequestPathStep.ROUTER,
-                "a container on " + node + " claims the name, and this node has no service for it",
+                "a container on " + node + " has a label for this host name, but this node has"
+                        + " created no service for it",
                 "'outrider discovered' says why.",
                 ""));
     }

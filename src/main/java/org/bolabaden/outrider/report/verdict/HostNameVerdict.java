@@ -77,7 +77,7 @@ record HostNameVerdict(Condition condition, Optional<Cause> cause, boolean excus
                         List.of(name)));
             case PARTLY_FAILED ->
                 Optional.of(Cause.ofService(
-                        CauseKind.VISIT, name, "a part of " + name + " fails", way.account(), way.next(), now));
+                        CauseKind.VISIT, name, "some routes or new connections to " + name + " fail", way.account(), way.next(), now));
             case ERRORS ->
                 Optional.of(Cause.ofService(
                         CauseKind.FAILING,

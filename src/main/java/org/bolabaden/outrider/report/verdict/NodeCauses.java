@@ -182,7 +182,7 @@ final class NodeCauses {
                 why,
                 withDns(
                         node,
-                        "Start " + proxy + " on " + name + ". If it runs, correct "
+                        "Start " + proxy + " on " + name + ". If it is already running, correct "
                                 + (proxy.equals(VerdictInput.HAPROXY)
                                         ? "haproxy.socket in watcher.yaml there. HAProxy needs 'stats socket ADDRESS mode 660 level admin' for that address."
                                         : "traefik.api in watcher.yaml there.")),
@@ -234,7 +234,8 @@ final class NodeCauses {
                 node.why(),
                 withDns(
                         node,
-                        "If that host runs and can be reached, start Outrider there, or open its api.listen to this node."),
+                        "If that host is up and reachable, start Outrider there, or allow this node to connect to"
+                                + " its api.listen address."),
                 node.since(),
                 Cause.About.ofNode(node.name()),
                 List.of());

@@ -225,7 +225,7 @@ public final class RequestPathTracer {
 
     private StepResult ownerRouter(Destination to) {
         if (!to.isRouted()) {
-            return StepResult.notNeeded(RequestPathStep.OWNER_ROUTER, "the backend has a port of its own");
+            return StepResult.notNeeded(RequestPathStep.OWNER_ROUTER, "the backend is reached at its own port, not through its node's Traefik");
         }
         if (to.backend().isEmpty() || (!to.serving() && to.failure().isEmpty())) {
             return StepResult.unknown(RequestPathStep.OWNER_ROUTER, NOT_REACHED);

@@ -174,7 +174,7 @@ final class ServiceCauses {
                 service.name() + " is in panic mode",
                 "backends that are down get requests too",
                 why,
-                "Bring its backends back, or correct its check.",
+                "Bring its backends back, or correct its health check.",
                 facts.now(),
                 Cause.About.ofService(service.name()),
                 List.of());

@@ -97,7 +97,7 @@ public final class StateFile<T extends JsonRecord> {
             JsonLocation place = broken.getLocation();
             String at = place == null ? "" : ":" + place.getLineNr() + ":" + place.getColumnNr();
             throw new IOException(
-                    file + at + ": no JSON: "
+                    file + at + ": invalid JSON: "
                             + PrintableText.line(
                                     REPEATED.matcher(broken.getOriginalMessage())
                                             .replaceAll("$1"),

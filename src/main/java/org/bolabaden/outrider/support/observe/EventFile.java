@@ -163,7 +163,7 @@ public final class EventFile {
                 ? Optional.empty()
                 : Optional.of(Event.warn("event_file_failed")
                         .reason("events: file: " + path + " cannot be written (" + what(failure)
-                                + "); events go to standard output alone until it can"));
+                                + "); until that is fixed, events go only to standard output"));
     }
 
     private static String what(IOException failure) {

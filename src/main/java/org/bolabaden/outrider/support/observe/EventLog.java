@@ -201,7 +201,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         long count = dropped.getAndSet(0);
         if (count > 0) {
             Event event =
-                    Event.warn("events_dropped").reason(count + " lines: Outrider's output was not read fast enough");
+                    Event.warn("events_dropped").reason(count + " lines were dropped, because Outrider's output was not read fast enough");
             counts.told(event);
             write(new RecordedEvent(0, clock.instant(), event));
         }

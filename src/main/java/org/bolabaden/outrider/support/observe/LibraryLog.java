@@ -147,7 +147,7 @@ public final class LibraryLog extends Handler {
         @Override
         public void write(int any) {
             if (any == '\n') {
-                report("standard error", " was printed to by " + printer());
+                report("standard error", " received unexpected output from " + printer());
             }
         }
 

@@ -69,7 +69,7 @@ public final class ProcessRunner implements AutoCloseable {
         record Ended(int exit, String output) implements Result {
             /** Returns the last line of the command's output, for messages. */
             public String lastLine() {
-                return output.lines().reduce((before, last) -> last).orElse("it said nothing");
+                return output.lines().reduce((before, last) -> last).orElse("the command printed nothing");
             }
         }
 

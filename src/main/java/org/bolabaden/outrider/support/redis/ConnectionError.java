@@ -28,7 +28,7 @@ public final class ConnectionError {
         String why =
                 switch (fault) {
                     case TimeoutException late -> text;
-                    case UnknownHostException none -> "its name is not found";
+                    case UnknownHostException none -> "its host name does not resolve";
                     case ConnectException none ->
                         text.startsWith("Connection refused") ? "connection refused" : "cannot be reached: " + text;
                     case RedisProtocolException nonsense ->

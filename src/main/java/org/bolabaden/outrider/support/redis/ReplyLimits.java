@@ -120,7 +120,7 @@ final class ReplyLimits {
     }
 
     private static void require(boolean withinLimit) throws RedisProtocolException {
-        require(withinLimit, "its answer is longer than any that is expected");
+        require(withinLimit, "its answer exceeds Outrider's size limit");
     }
 
     private static void require(boolean condition, String otherwise) throws RedisProtocolException {

@@ -17,7 +17,7 @@ public final class CertificateEvents {
             case ReloadingTlsFiles.Look.Same same -> Optional.empty();
             case ReloadingTlsFiles.Look.Renewed renewed ->
                 Optional.of(Event.info("certificate_renewed")
-                        .reason(setting + ": the files were replaced; new connections use them"));
+                        .reason(setting + ": the TLS files have changed; new connections use the new ones"));
             case ReloadingTlsFiles.Look.Unusable unusable ->
                 Optional.of(Event.warn("certificate_unusable")
                         .reason(setting + ": " + unusable.why() + "; the previous files stay in use"));

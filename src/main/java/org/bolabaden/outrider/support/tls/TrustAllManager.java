@@ -25,7 +25,7 @@ public final class TrustAllManager implements X509TrustManager {
             context.init(null, managers(), null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException none) {
-            throw new IOException("no TLS: " + none.getMessage(), none);
+            throw new IOException("TLS cannot be initialised: " + none.getMessage(), none);
         }
     }
 

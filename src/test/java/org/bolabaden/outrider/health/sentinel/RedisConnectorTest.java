@@ -177,7 +177,7 @@ class RedisConnectorTest {
 
     @Test
     void whatIsWrongIsSaidInWords() {
-        assertThat(why(place("nowhere", 6_379, Optional.empty()))).isEqualTo("its name is not found");
+        assertThat(why(place("nowhere", 6_379, Optional.empty()))).isEqualTo("its host name does not resolve");
         assertThat(why(place("127.0.0.1", FreePorts.next(), Optional.empty()))).isEqualTo("connection refused");
         assertThat(why(place(
                         "127.0.0.1",

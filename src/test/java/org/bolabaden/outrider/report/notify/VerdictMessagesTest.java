@@ -177,7 +177,7 @@ class VerdictMessagesTest {
                 wiki(true, Cause.ofConfiguration(CauseKind.OTHER, "", "the disk is slow", "why", "next", Heard.START)));
         lasts(20, wiki(true));
 
-        assertThat(titles()).containsExactly("the disk is slow", "over, after 20 s: the disk is slow");
+        assertThat(titles()).containsExactly("the disk is slow", "resolved after 20 s: the disk is slow");
     }
 
     @Test
@@ -288,7 +288,7 @@ class VerdictMessagesTest {
         lasts(20, wiki(false));
         lasts(20, verdict(VerdictInput.Contact.ANSWERS, List.of()));
 
-        assertThat(titles()).containsExactly("wiki is down", "wiki is no longer listed as down, after 20 s");
+        assertThat(titles()).containsExactly("wiki is down", "wiki is removed or in maintenance (not recovered); alert closed after 20 s");
     }
 
     @Test

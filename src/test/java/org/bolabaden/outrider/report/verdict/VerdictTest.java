@@ -271,7 +271,7 @@ class VerdictTest {
                 of(Contact.ANSWERS, site("www", drained("a")), site("shop", drained("a"), on("b", Status.UP)));
 
         assertThat(verdict.isOk()).isFalse();
-        assertThat(verdict.headline()).isEqualTo("1 site is out as planned");
+        assertThat(verdict.headline()).isEqualTo("1 site is offline for planned maintenance");
         assertThat(verdict.causes())
                 .extracting(Cause::why)
                 .containsExactly("www: the backends are drained or in a maintenance window");

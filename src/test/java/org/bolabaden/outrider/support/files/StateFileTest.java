@@ -41,7 +41,7 @@ class StateFileTest {
         assertThatThrownBy(() -> read("{\"all\": [\n  \u0007"))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(directory.resolve("visits.json") + ":2:")
-                .hasMessageContaining(": no JSON: ")
+                .hasMessageContaining(": invalid JSON: ")
                 .extracting(Throwable::getMessage)
                 .asString()
                 .matches("\\P{Cntrl}{10,600}");

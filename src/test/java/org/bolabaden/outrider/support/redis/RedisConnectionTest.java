@@ -191,9 +191,9 @@ class RedisConnectionTest {
                 ServerSocket later = saying(answer)) {
             RedisConnection connection = open(later);
 
-            assertThatThrownBy(() -> open(atOnce)).hasMessage("its answer is longer than any that is expected");
+            assertThatThrownBy(() -> open(atOnce)).hasMessage("its answer exceeds Outrider's size limit");
             assertThatThrownBy(() -> on(() -> connection.ask("ROLE")))
-                    .hasMessage("its answer is longer than any that is expected");
+                    .hasMessage("its answer exceeds Outrider's size limit");
         }
     }
 

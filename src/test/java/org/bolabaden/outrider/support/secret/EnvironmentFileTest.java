@@ -104,6 +104,6 @@ class EnvironmentFileTest {
         Path file = Files.writeString(directory.resolve("two-lines.env"), "# ours\n\nCF_API_TOKEN=abcdef\n  ghijkl\n");
         assertThat(SecretWarnings.of("dns.secrets", file))
                 .containsExactly(
-                        file + ": line 4: is not read, expected NAME=VALUE; a value cannot span several lines");
+                        file + ": line 4: the line is ignored, expected NAME=VALUE; a value cannot span several lines");
     }
 }

@@ -22,7 +22,7 @@ final class AppriseResponse {
         }
         return http.words().startsWith("HTTP 424") && SENT.matcher(http.words()).find()
                 ? new Outcome.PartlyDelivered(
-                        "Apprise reached only some of its targets (HTTP 424): its log names the others")
+                        "Apprise reached only some of its targets (HTTP 424): Apprise's log names those that failed")
                 : http;
     }
 }

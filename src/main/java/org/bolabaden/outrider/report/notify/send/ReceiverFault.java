@@ -31,7 +31,7 @@ final class ReceiverFault {
                 "alerts cannot be delivered to the receiver " + receiver,
                 why,
                 "Look at that receiver, and at its entry under 'notify:' in watcher.yaml. 'outrider notify --test "
-                        + receiver + "' tries it.",
+                        + receiver + "' sends a test alert.",
                 since.orElse(now)));
         if (since.isEmpty()) {
             events.emit(Event.warn("notification_failed").backend(receiver).reason(why));
