@@ -198,7 +198,7 @@ class RulesTest {
                 "b", new RecordKey("api.example.org", RecordType.A), theirs, 1, true, OwnerTag.of("node2"));
 
         assertThat(plan(PRESENT, false, own, proxied).standing().isRight()).isFalse();
-        assertThat(plan(PRESENT, false, own, proxied).reason()).contains("that of node2 is proxied");
+        assertThat(plan(PRESENT, false, own, proxied).reason()).contains("the record of node2 is proxied");
         assertThat(plan(PRESENT, false, own, elsewhere).standing()).isEqualTo(Standing.PUBLISHED);
         assertThat(plan(WITHDRAWN, false, own, elsewhere).standing()).isEqualTo(Standing.LAST);
     }
