@@ -117,7 +117,7 @@ public record HeaderHopRequirements(
      */
     public HeaderHopRequirements after(HeaderHopRequirements before) {
         boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;
-        boolean same = before.cause.isEmpty() || before.cause.equals(cause);
+        boolean same = before.cause.isEmpty() || SavedCauseMigration.inCurrentWording(before.cause).equals(cause);
         return new HeaderHopRequirements(
                 level, allowed, repeated, exactEntryPoint, cause, certain, before.excused && suspected && same);
     }
